@@ -2,7 +2,7 @@ package dev.quorate.backup;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,8 +35,8 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
     }
 
     @Override
-    public Visit visit(Brake brake) throws IOException {
-        return new Keys(new S3Calls(bucket, brake), bucket.prefix() + cluster + "/");
+    public Visit visit(Cancellation cancellation) throws IOException {
+        return new Keys(new S3Calls(bucket, cancellation), bucket.prefix() + cluster + "/");
     }
 
     private record Keys(S3Calls s3, String prefix) implements Visit {
@@ -181,7 +181,7 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
         }
 
         /// Parts that a killed bot has left are invisible, and paid for. Not every key may list them.
-        private void abortEarlier() throws Brake.GaveWay {
+        private void abortEarlier() throws Cancellation.Preempted {
             try {
                 var prefix = key.substring(0, key.lastIndexOf('/') + 1);
                 for (var open : s3.xml(HttpMethod.GET, "", Map.of("uploads", "", "prefix", prefix), new byte[0])
@@ -195,7 +195,7 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
                                 new byte[0]);
                     }
                 }
-            } catch (Brake.GaveWay e) {
+            } catch (Cancellation.Preempted e) {
                 throw e;
             } catch (IOException e) {
                 LOG.debug("unfinished uploads were not removed", e);

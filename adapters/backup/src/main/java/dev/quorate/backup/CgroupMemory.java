@@ -1,7 +1,7 @@
 package dev.quorate.backup;
 
-import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.RestoreTester;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import java.util.Set;
 
 /// Ends a restore test before the bot's cgroup runs out of memory, because Kubernetes would then kill the whole
 /// container. The page cache does not count: a restore always fills it, and the kernel takes it back.
-record CgroupMemory(List<Limit> limits) implements Brake {
+record CgroupMemory(List<Limit> limits) implements Cancellation {
     /// The reserve must cover what etcd allocates between two checks.
     private static final long LEAST_RESERVE = 48L << 20;
 
@@ -50,7 +50,7 @@ record CgroupMemory(List<Limit> limits) implements Brake {
     }
 
     @Override
-    public void check() throws RestoreDrill.OutOfMemory {
+    public void throwIfCanceled() throws RestoreTester.OutOfMemory {
         for (var limit : limits) {
             var used = lines(limit.stat()).stream()
                     .map(line -> line.split(" ", 2))
@@ -58,7 +58,7 @@ record CgroupMemory(List<Limit> limits) implements Brake {
                     .mapToLong(fields -> Long.parseLong(fields[1]))
                     .sum();
             if (used > limit.bytes() - Math.clamp(limit.bytes() / 8, LEAST_RESERVE, MOST_RESERVE)) {
-                throw new RestoreDrill.OutOfMemory("I stopped the restore test at " + (used >> 20)
+                throw new RestoreTester.OutOfMemory("I stopped the restore test at " + (used >> 20)
                         + " MiB, close to my memory limit of " + (limit.bytes() >> 20) + " MiB");
             }
         }

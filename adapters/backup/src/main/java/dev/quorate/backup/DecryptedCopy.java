@@ -1,6 +1,6 @@
 package dev.quorate.backup;
 
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.OffSiteStorage;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,8 +44,8 @@ final class DecryptedCopy extends InputStream {
                 }
             });
         } catch (IOException | RuntimeException _) {
-            throw failureOfPlace.orElseGet(() ->
-                    new SecondPlace.DamagedCopy("no key in `key-file` opens the copy, or its start is damaged", true));
+            throw failureOfPlace.orElseGet(() -> new OffSiteStorage.DamagedCopy(
+                    "no key in `key-file` opens the copy, or its start is damaged", true));
         }
     }
 
@@ -61,7 +61,7 @@ final class DecryptedCopy extends InputStream {
             return plain.read(bytes, offset, length);
         } catch (IOException | RuntimeException _) {
             throw failureOfPlace.orElseGet(
-                    () -> new SecondPlace.DamagedCopy("it was cut or changed after it was encrypted"));
+                    () -> new OffSiteStorage.DamagedCopy("it was cut or changed after it was encrypted"));
         }
     }
 

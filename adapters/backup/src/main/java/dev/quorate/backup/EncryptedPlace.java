@@ -3,8 +3,8 @@ package dev.quorate.backup;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.snapshot.SnapshotMetadata;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 
 /// Keeps each snapshot as `NAME.age`, which `age --decrypt` opens. `NAME.properties` is written after it, and
 /// describes it in plain text, so that a new bot can choose without fetching all.
-public final class EncryptedPlace implements SecondPlace {
+public final class EncryptedPlace implements OffSiteStorage {
     static final String ENDING = ".age";
 
     private static final String NOTE = ".properties";
@@ -67,17 +67,17 @@ public final class EncryptedPlace implements SecondPlace {
     }
 
     @Override
-    public boolean canOpen() {
+    public boolean canDecrypt() {
         return keys.canOpen();
     }
 
     @Override
-    public boolean put(Snapshot snapshot, Brake brake) throws IOException {
-        try (var visit = shelf.visit(brake)) {
+    public boolean put(Snapshot snapshot, Cancellation cancellation) throws IOException {
+        try (var visit = shelf.visit(cancellation)) {
             var sum = Sha256.newDigest();
             try (var upload = visit.write(snapshot.fileName() + ENDING);
                     var file = new DigestInputStream(Files.newInputStream(Path.of(snapshot.path())), sum)) {
-                encrypt(file, upload, brake);
+                encrypt(file, upload, cancellation);
                 if (!Sha256.toHex(sum).equals(snapshot.sha256())) {
                     return false;
                 }
@@ -89,8 +89,8 @@ public final class EncryptedPlace implements SecondPlace {
     }
 
     @Override
-    public void describe(Snapshot snapshot, Brake brake) throws IOException {
-        try (var visit = shelf.visit(brake)) {
+    public void writeMetadata(Snapshot snapshot, Cancellation cancellation) throws IOException {
+        try (var visit = shelf.visit(cancellation)) {
             writeNote(snapshot, visit);
         }
     }
@@ -103,7 +103,7 @@ public final class EncryptedPlace implements SecondPlace {
         }
     }
 
-    private void encrypt(InputStream plain, Shelf.Upload upload, Brake brake) throws IOException {
+    private void encrypt(InputStream plain, Shelf.Upload upload, Cancellation cancellation) throws IOException {
         var encrypting = keys.encrypting(new OutputStream() {
             @Override
             public void write(int one) throws IOException {
@@ -117,7 +117,7 @@ public final class EncryptedPlace implements SecondPlace {
         });
         var buffer = new byte[BUFFER_BYTES];
         for (var count = plain.read(buffer); count >= 0; count = plain.read(buffer)) {
-            brake.check();
+            cancellation.throwIfCanceled();
             encrypting.write(buffer, 0, count);
         }
         // Not after a failure: closing writes the last chunk.
@@ -125,8 +125,8 @@ public final class EncryptedPlace implements SecondPlace {
     }
 
     @Override
-    public List<Listed> list(Set<String> wanted, Brake brake) throws IOException {
-        try (var visit = shelf.visit(brake)) {
+    public List<ListedCopy> list(Set<String> wanted, Cancellation cancellation) throws IOException {
+        try (var visit = shelf.visit(cancellation)) {
             var entries = visit.entries().stream()
                     .collect(Collectors.toMap(Shelf.Entry::name, entry -> entry, (_, later) -> later));
             var complete = entries.keySet().stream()
@@ -139,15 +139,15 @@ public final class EncryptedPlace implements SecondPlace {
                             .reversed())
                     .limit(Math.max(MOST_COPIES, wanted.size()))
                     .toList();
-            var copies = new ArrayList<Listed>();
+            var copies = new ArrayList<ListedCopy>();
             var current = new HashSet<Shelf.Entry>();
             for (var name : complete) {
-                brake.check();
+                cancellation.throwIfCanceled();
                 var copy = Objects.requireNonNull(entries.get(name + ENDING));
                 var note = Objects.requireNonNull(entries.get(name + NOTE));
                 current.add(note);
                 described(name, note, visit)
-                        .ifPresent(snapshot -> copies.add(new Listed(snapshot, copy.bytes(), copy.version())));
+                        .ifPresent(snapshot -> copies.add(new ListedCopy(snapshot, copy.bytes(), copy.version())));
             }
             notes.keySet().retainAll(current);
             return copies;
@@ -169,14 +169,14 @@ public final class EncryptedPlace implements SecondPlace {
     }
 
     @Override
-    public InputStream open(String fileName, Brake brake) throws IOException {
-        return DecryptedCopy.open(shelf.visit(brake), fileName + ENDING, keys);
+    public InputStream open(String fileName, Cancellation cancellation) throws IOException {
+        return DecryptedCopy.open(shelf.visit(cancellation), fileName + ENDING, keys);
     }
 
     /// The metadata goes first, so that half a deletion is never listed.
     @Override
-    public void delete(String fileName, Brake brake) throws IOException {
-        try (var visit = shelf.visit(brake)) {
+    public void delete(String fileName, Cancellation cancellation) throws IOException {
+        try (var visit = shelf.visit(cancellation)) {
             visit.delete(fileName + NOTE);
             visit.delete(fileName + ENDING);
         }
@@ -186,14 +186,14 @@ public final class EncryptedPlace implements SecondPlace {
     public Optional<String> tryOut() throws IOException {
         var name = ".check" + ENDING;
         var words = "Quorate tried this place.".getBytes(StandardCharsets.UTF_8);
-        try (var visit = shelf.forTrial().visit(Brake.NEVER)) {
+        try (var visit = shelf.forTrial().visit(Cancellation.NEVER)) {
             try (var upload = visit.write(name)) {
-                encrypt(new ByteArrayInputStream(words), upload, Brake.NEVER);
+                encrypt(new ByteArrayInputStream(words), upload, Cancellation.NEVER);
                 upload.commit();
             }
             try (var back = visit.read(name)) {
-                var bytes = (canOpen() ? keys.decrypting(back) : back).readNBytes(LONGEST_NOTE);
-                if (canOpen() ? !Arrays.equals(bytes, words) : bytes.length <= words.length) {
+                var bytes = (canDecrypt() ? keys.decrypting(back) : back).readNBytes(LONGEST_NOTE);
+                if (canDecrypt() ? !Arrays.equals(bytes, words) : bytes.length <= words.length) {
                     throw new IOException("it gave back something else than I wrote");
                 }
             }

@@ -1,6 +1,6 @@
 package dev.quorate.backup;
 
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Disk;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +38,7 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
     }
 
     @Override
-    public Visit visit(Brake brake) throws IOException {
+    public Visit visit(Cancellation cancellation) throws IOException {
         if (!Files.isDirectory(root)) {
             throw new IOException("there is no folder " + root + ". Mount or create it");
         }
@@ -51,7 +51,7 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
                 try (var files = Files.newDirectoryStream(folder())) {
                     var entries = new ArrayList<Entry>();
                     for (var file : files) {
-                        brake.check();
+                        cancellation.throwIfCanceled();
                         entry(file).ifPresent(entries::add);
                     }
                     return entries;
@@ -131,9 +131,10 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
         /// The folder may be on the disk of the bot's record after all. Some network file systems report no size.
         private void needRoom() throws IOException {
             var disk = folder().toFile();
-            var room = new Disk.Room(name(), disk.getUsableSpace(), disk.getTotalSpace());
-            if (room.totalBytes() > 0 && room.freeBytes() - BETWEEN_LOOKS < room.neededBytes()) {
-                throw new IOException("only " + room.text() + ", and I leave " + room.needed() + " free");
+            var space = new Disk.Space(name(), disk.getUsableSpace(), disk.getTotalSpace());
+            if (space.totalBytes() > 0 && space.freeBytes() - BETWEEN_LOOKS < space.neededBytes()) {
+                throw new IOException(
+                        "only " + space.describeFree() + ", and I leave " + space.describeNeeded() + " free");
             }
         }
 

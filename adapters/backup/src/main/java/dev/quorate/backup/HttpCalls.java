@@ -1,7 +1,7 @@
 package dev.quorate.backup;
 
 import dev.quorate.core.network.Network;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -63,19 +63,19 @@ final class HttpCalls implements AutoCloseable {
 
     private final Network network;
     private final Clock clock;
-    private final Brake brake;
+    private final Cancellation cancellation;
     private final boolean isDirect;
     private final HttpClient http;
     private volatile Duration lastByte = Duration.ZERO;
 
-    HttpCalls(Network network, Clock clock, Brake brake) {
-        this(network, clock, brake, false);
+    HttpCalls(Network network, Clock clock, Cancellation cancellation) {
+        this(network, clock, cancellation, false);
     }
 
-    private HttpCalls(Network network, Clock clock, Brake brake, boolean isDirect) {
+    private HttpCalls(Network network, Clock clock, Cancellation cancellation, boolean isDirect) {
         this.network = network;
         this.clock = clock;
-        this.brake = brake;
+        this.cancellation = cancellation;
         this.isDirect = isDirect;
         http = network.newClient()
                 .proxy(isDirect ? HttpClient.Builder.NO_PROXY : network.proxySelector())
@@ -86,7 +86,7 @@ final class HttpCalls implements AutoCloseable {
 
     /// For a metadata service. A proxy would see the key, or fetch that of its own machine.
     HttpCalls direct() {
-        return new HttpCalls(network, clock, brake, true);
+        return new HttpCalls(network, clock, cancellation, true);
     }
 
     static boolean fitsHeader(String value) {
@@ -103,7 +103,7 @@ final class HttpCalls implements AutoCloseable {
         try {
             var unanswered = 0;
             for (var tries = 1; ; tries++) {
-                brake.check();
+                cancellation.throwIfCanceled();
                 var request = maker.read();
                 var askedSeconds = 0L;
                 try {
@@ -128,7 +128,7 @@ final class HttpCalls implements AutoCloseable {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new Brake.GaveWay("I am shutting down");
+            throw new Cancellation.Preempted("I am shutting down");
         }
     }
 
@@ -137,7 +137,7 @@ final class HttpCalls implements AutoCloseable {
         var millis = Math.clamp(
                 askedSeconds * 1000, ThreadLocalRandom.current().nextLong(most / 2, most), LONGEST_PAUSE_MILLIS);
         for (var left = millis; left > 0; left -= POLL.toMillis()) {
-            brake.check();
+            cancellation.throwIfCanceled();
             clock.pause(Duration.ofMillis(Math.min(left, POLL.toMillis())));
         }
     }
@@ -191,7 +191,7 @@ final class HttpCalls implements AutoCloseable {
                 try {
                     return coming.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException _) {
-                    brake.check();
+                    cancellation.throwIfCanceled();
                 }
                 if (clock.elapsed().minus(lastByte).compareTo(request.silence()) > 0) {
                     throw new HttpTimeoutException(request.server() + " did not answer for "

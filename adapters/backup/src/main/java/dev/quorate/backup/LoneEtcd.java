@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.SnapshotInspector;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// A cluster of one member in a scratch folder. It listens on Unix sockets there and on no port: a port on loopback
 /// would serve every secret of the cluster to every user of this machine.
-record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Brake brake) {
+record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Cancellation brake) {
     private static final String NAME = "drill";
 
     /// etcd takes `host:port` for the name of a socket file in its working directory.
@@ -75,7 +75,7 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Brake brake) {
     /// Waits until the member serves, and returns its revision. Empty if it ends first.
     OptionalLong awaitRevision(Scratch.Running member) throws IOException, InterruptedException {
         while (!member.hasEnded()) {
-            brake.check();
+            brake.throwIfCanceled();
             var status = ask("5s", "endpoint", "status");
             if (status.isPresent()) {
                 return OptionalLong.of(

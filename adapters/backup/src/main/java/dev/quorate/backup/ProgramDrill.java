@@ -11,9 +11,9 @@ import dev.quorate.core.database.KeyUsageScanner;
 import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.RestoreTester;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /// Runs restore tests of snapshots with the etcd programs of this machine, in folders below `home`. `systemRoot`
 /// holds `proc` and `sys`.
-public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path systemRoot) implements RestoreDrill {
+public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path systemRoot) implements RestoreTester {
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int PAGES_BETWEEN_LOOKS = 1024;
     private static final Duration AT_LEAST = Duration.ofMinutes(3);
@@ -47,28 +47,28 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
     }
 
     @Override
-    public Optional<String> damage(Snapshot snapshot, Brake brake) throws IOException {
+    public Optional<String> findDamage(Snapshot snapshot, Cancellation cancellation) throws IOException {
         try (var file = new FileByteSource(Path.of(snapshot.path()))) {
             var sum = Sha256.newDigest();
             for (var at = 0L; at < file.size(); at += BUFFER_BYTES) {
-                brake.check();
+                cancellation.throwIfCanceled();
                 sum.update(file.read(at, (int) Math.min(BUFFER_BYTES, file.size() - at)));
             }
             return Sha256.toHex(sum).equals(snapshot.sha256())
-                    ? SnapshotInspector.findDamage(new Breakable(file, brake))
+                    ? SnapshotInspector.findDamage(new Breakable(file, cancellation))
                     : Optional.of("it does not match its checksum");
         }
     }
 
     @Override
-    public Optional<KeyCount> keys(Snapshot snapshot, Brake brake) throws IOException {
+    public Optional<KeyCount> countKeys(Snapshot snapshot, Cancellation cancellation) throws IOException {
         try (var file = new FileByteSource(Path.of(snapshot.path()))) {
-            return KeyUsageScanner.countKeys(new Breakable(file, brake), snapshot.revision());
+            return KeyUsageScanner.countKeys(new Breakable(file, cancellation), snapshot.revision());
         }
     }
 
     @Override
-    public Result restore(Snapshot snapshot, long hashAt, Brake brake) throws IOException {
+    public Result restore(Snapshot snapshot, long hashAt, Cancellation cancellation) throws IOException {
         try (var file = new FileByteSource(Path.of(snapshot.path()))) {
             var version = SnapshotInspector.readVersion(file);
             if (version.isEmpty()) {
@@ -78,45 +78,45 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
             if (kit.isEmpty()) {
                 return new NoProgram(EtcdPrograms.lacking(version.get()));
             }
-            brake.check();
-            return restore(snapshot, hashAt, kit.get(), limited(snapshot, brake));
+            cancellation.throwIfCanceled();
+            return restore(snapshot, hashAt, kit.get(), limited(snapshot, cancellation));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new Brake.GaveWay("I am shutting down");
+            throw new Cancellation.Preempted("I am shutting down");
         }
     }
 
-    private Brake limited(Snapshot snapshot, Brake brake) {
+    private Cancellation limited(Snapshot snapshot, Cancellation cancellation) {
         var most = AT_LEAST.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
         var end = clock.elapsed().plus(most);
         var memory = CgroupMemory.below(systemRoot);
         return () -> {
-            memory.check();
-            brake.check();
+            memory.throwIfCanceled();
+            cancellation.throwIfCanceled();
             if (clock.elapsed().compareTo(end) > 0) {
                 throw new IOException("it took more than " + most.toMinutes() + " min");
             }
         };
     }
 
-    private Result restore(Snapshot snapshot, long hashAt, EtcdPrograms.Kit kit, Brake brake)
+    private Result restore(Snapshot snapshot, long hashAt, EtcdPrograms.Kit kit, Cancellation cancellation)
             throws IOException, InterruptedException {
         try (var scratch = new Scratch(home)) {
-            var etcd = new LoneEtcd(scratch, kit, brake);
+            var etcd = new LoneEtcd(scratch, kit, cancellation);
             var restoring = etcd.restore(Path.of(snapshot.path()));
-            if (!restoring.succeeds(brake)) {
-                return failed(restoring, kit, brake);
+            if (!restoring.succeeds(cancellation)) {
+                return failed(restoring, kit, cancellation);
             }
             etcd.switchOffLogin();
             var member = etcd.start(snapshot.bytes());
             var revision = etcd.awaitRevision(member);
             if (revision.isEmpty()) {
-                return failed(member, kit, brake);
+                return failed(member, kit, cancellation);
             }
             var hash = hashAt > 0 ? etcd.hash(hashAt, revision.getAsLong()) : Optional.<DataHash.Hashed>empty();
             var keys = etcd.keys();
             if (member.hasEnded()) {
-                return failed(member, kit, brake);
+                return failed(member, kit, cancellation);
             }
             if (keys.isEmpty() && snapshot.alarms().stream().noneMatch(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)) {
                 throw new IOException("the restored etcd started, but did not answer a read");
@@ -126,7 +126,7 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
     }
 
     /// The snapshot is blamed only if nothing was short, and the same etcd starts without it.
-    private Result failed(Scratch.Running program, EtcdPrograms.Kit kit, Brake brake)
+    private Result failed(Scratch.Running program, EtcdPrograms.Kit kit, Cancellation cancellation)
             throws IOException, InterruptedException {
         program.throwIfOutOfMemory();
         if (program.process().exitValue() > SIGNALED) {
@@ -140,7 +140,7 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
             throw new IOException(why);
         }
         try (var scratch = new Scratch(home)) {
-            var empty = new LoneEtcd(scratch, kit, brake);
+            var empty = new LoneEtcd(scratch, kit, cancellation);
             if (empty.awaitRevision(empty.start(0)).isEmpty()) {
                 throw new IOException(why);
             }
@@ -155,12 +155,12 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
 
     private static final class Breakable implements ByteSource {
         private final ByteSource file;
-        private final Brake brake;
+        private final Cancellation cancellation;
         private long reads;
 
-        Breakable(ByteSource file, Brake brake) {
+        Breakable(ByteSource file, Cancellation cancellation) {
             this.file = file;
-            this.brake = brake;
+            this.cancellation = cancellation;
         }
 
         @Override
@@ -171,7 +171,7 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
         @Override
         public ByteBuffer read(long offset, int length) throws IOException {
             if (++reads % PAGES_BETWEEN_LOOKS == 0) {
-                brake.check();
+                cancellation.throwIfCanceled();
             }
             return file.read(offset, length);
         }

@@ -5,7 +5,7 @@ import com.github.davidmoten.aws.lw.client.Credentials;
 import com.github.davidmoten.aws.lw.client.HttpMethod;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -28,9 +28,9 @@ final class S3Calls implements AutoCloseable {
     private final S3Bucket bucket;
     private final HttpCalls http;
 
-    S3Calls(S3Bucket bucket, Brake brake) throws IOException {
+    S3Calls(S3Bucket bucket, Cancellation cancellation) throws IOException {
         this.bucket = bucket;
-        http = new HttpCalls(bucket.network().read(), bucket.clock(), brake);
+        http = new HttpCalls(bucket.network().read(), bucket.clock(), cancellation);
     }
 
     /// Returns the text of a child; empty if there is none.

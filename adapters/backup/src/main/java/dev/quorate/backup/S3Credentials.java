@@ -2,7 +2,7 @@ package dev.quorate.backup;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.snapshot.IoErrorText;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class S3Credentials {
                 return new Cached(key, endsAt.minus(Collections.min(List.of(EARLY, life.dividedBy(2)))), endsAt);
             });
             return key;
-        } catch (Brake.GaveWay e) {
+        } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
             var again = clock.elapsed().plus(AFTER_FAILURE);
@@ -85,7 +85,7 @@ public final class S3Credentials {
                 case CredentialSource.Container container -> ofContainer(container, web);
                 case CredentialSource.InstanceRole(var service) -> ofInstance(service, web);
             };
-        } catch (Brake.GaveWay e) {
+        } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
             throw new IOException("I got no credentials from " + source.name() + ": " + IoErrorText.describe(e), e);

@@ -1,7 +1,7 @@
 package dev.quorate.backup;
 
-import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.RestoreTester;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -78,9 +78,9 @@ final class Scratch implements Closeable {
     record Running(String name, Process process, Path out, Path errors) {
 
         /// Waits until the program ends or the brake throws. Returns whether it succeeded.
-        boolean succeeds(Brake brake) throws IOException, InterruptedException {
+        boolean succeeds(Cancellation cancellation) throws IOException, InterruptedException {
             do {
-                brake.check();
+                cancellation.throwIfCanceled();
             } while (!process.waitFor(POLL));
             throwIfOutOfMemory();
             return process.exitValue() == 0;
@@ -89,11 +89,11 @@ final class Scratch implements Closeable {
         /// For a program that has ended.
         void throwIfOutOfMemory() throws IOException {
             if (process.exitValue() == KILLED) {
-                throw new RestoreDrill.OutOfMemory(name + " got signal 9, so it was probably OOM-killed");
+                throw new RestoreTester.OutOfMemory(name + " got signal 9, so it was probably OOM-killed");
             }
             if (process.exitValue() != 0
                     && NO_MEMORY.matcher(start(errors) + complaint()).find()) {
-                throw new RestoreDrill.OutOfMemory(name + " ran out of memory");
+                throw new RestoreTester.OutOfMemory(name + " ran out of memory");
             }
         }
 

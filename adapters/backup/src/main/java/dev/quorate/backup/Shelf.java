@@ -1,6 +1,6 @@
 package dev.quorate.backup;
 
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +13,7 @@ public interface Shelf {
     String name();
 
     /// Opens a session for one piece of work. Secrets are read again each time.
-    Visit visit(Brake brake) throws IOException;
+    Visit visit(Cancellation cancellation) throws IOException;
 
     /// Where `quorate check` may write without leaving anything behind.
     default Shelf forTrial() {

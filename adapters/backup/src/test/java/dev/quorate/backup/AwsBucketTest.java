@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.backup.FakeAws.Reply;
 import dev.quorate.core.network.Network;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -83,7 +83,7 @@ final class AwsBucketTest {
     }
 
     private static void list(Shelf shelf) throws IOException {
-        try (var visit = shelf.visit(Brake.NEVER)) {
+        try (var visit = shelf.visit(Cancellation.NEVER)) {
             assertThat(visit.entries()).isEmpty();
         }
     }
@@ -97,7 +97,7 @@ final class AwsBucketTest {
     void a_key_is_kept_between_visits_and_renewed_during_an_upload_to_a_locked_bucket(String kind) throws IOException {
         var shelf = shelf(kind);
         list(shelf);
-        try (var visit = shelf.visit(Brake.NEVER);
+        try (var visit = shelf.visit(Cancellation.NEVER);
                 var upload = visit.write("large");
                 var small = visit.write("small")) {
             addPart(upload);
@@ -168,7 +168,7 @@ final class AwsBucketTest {
                 var web = new HttpCalls(
                         Network.of(Map.of("HTTP_PROXY", proxy.url().toString()), Optional.empty()),
                         aws.clock,
-                        Brake.NEVER)) {
+                        Cancellation.NEVER)) {
             assertThat(credentials(kind).current(web, aws.clock).id()).isEqualTo("ASIA1");
             assertThat(proxy.calls).isEmpty();
         }
@@ -233,8 +233,8 @@ final class AwsBucketTest {
         Files.delete(home.resolve("token"));
         aws.next.add(Reply.error(404, "NoSuchKey", ""));
         aws.next.add(Reply.error(404, "NoSuchBucket", ""));
-        try (var visit = shelf("session").visit(Brake.NEVER);
-                var keyless = shelf("web").visit(Brake.NEVER)) {
+        try (var visit = shelf("session").visit(Cancellation.NEVER);
+                var keyless = shelf("web").visit(Cancellation.NEVER)) {
             assertThatThrownBy(() -> visit.read("one")).isInstanceOf(NoSuchFileException.class);
             assertThatThrownBy(() -> visit.read("one")).isExactlyInstanceOf(IOException.class);
             assertThatThrownBy(() -> keyless.read("one")).isExactlyInstanceOf(IOException.class);

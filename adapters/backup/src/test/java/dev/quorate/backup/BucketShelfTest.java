@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.davidmoten.aws.lw.client.HttpMethod;
 import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.network.Network;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class BucketShelfTest extends PlaceContract {
     }
 
     private static boolean takesAFile() {
-        try (var s3 = new S3Calls(bucket("backups", "secret-of-the-test"), Brake.NEVER)) {
+        try (var s3 = new S3Calls(bucket("backups", "secret-of-the-test"), Cancellation.NEVER)) {
             return s3.send(HttpMethod.PUT, "ready", Map.of(), new byte[1]).isOk();
         } catch (IOException _) {
             return false;
@@ -87,7 +87,7 @@ final class BucketShelfTest extends PlaceContract {
 
     @Test
     void a_file_that_ends_with_a_part_is_read_to_its_end() throws Exception {
-        try (var visit = shelf().visit(Brake.NEVER)) {
+        try (var visit = shelf().visit(Cancellation.NEVER)) {
             try (var upload = visit.write("even")) {
                 upload.add(new byte[BucketShelf.PART_BYTES], 0, BucketShelf.PART_BYTES);
                 upload.commit();
@@ -100,14 +100,14 @@ final class BucketShelfTest extends PlaceContract {
 
     @Test
     void the_next_upload_removes_the_parts_of_a_bot_that_was_killed() throws Exception {
-        try (var s3 = new S3Calls(bucket("backups", "secret-of-the-test"), Brake.NEVER)) {
+        try (var s3 = new S3Calls(bucket("backups", "secret-of-the-test"), Cancellation.NEVER)) {
             var prefix = "etcd/" + cluster() + "/";
             s3.send(HttpMethod.POST, prefix + "old.db.age", Map.of("uploads", ""), new byte[0]);
             var open = Map.of("uploads", "", "prefix", prefix);
             assertThat(s3.xml(HttpMethod.GET, "", open, new byte[0]).childrenWithName("Upload"))
                     .hasSize(1);
 
-            assertThat(place().put(Fixtures.random(home.resolve("new.db"), 9 << 20), Brake.NEVER))
+            assertThat(place().put(Fixtures.random(home.resolve("new.db"), 9 << 20), Cancellation.NEVER))
                     .isTrue();
 
             assertThat(s3.xml(HttpMethod.GET, "", open, new byte[0]).childrenWithName("Upload"))

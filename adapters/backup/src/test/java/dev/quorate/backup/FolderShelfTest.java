@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -21,7 +21,7 @@ final class FolderShelfTest extends PlaceContract {
 
     @Test
     void a_folder_that_is_not_mounted_is_not_made() {
-        assertThatThrownBy(() -> new FolderShelf(home.resolve("absent"), "prod").visit(Brake.NEVER))
+        assertThatThrownBy(() -> new FolderShelf(home.resolve("absent"), "prod").visit(Cancellation.NEVER))
                 .hasMessageContaining("Mount or create it");
     }
 
@@ -36,7 +36,7 @@ final class FolderShelfTest extends PlaceContract {
     void the_next_copy_removes_what_a_crash_left() throws Exception {
         Files.writeString(Files.createDirectories(home.resolve("mounted/prod")).resolve("old.db.age.part"), "half");
 
-        assertThat(place().put(Fixtures.random(home.resolve("one.db"), 100), Brake.NEVER))
+        assertThat(place().put(Fixtures.random(home.resolve("one.db"), 100), Cancellation.NEVER))
                 .isTrue();
 
         assertThat(names()).containsExactlyInAnyOrder("one.db.age", "one.db.properties");
@@ -56,11 +56,11 @@ final class FolderShelfTest extends PlaceContract {
                     "time=" + at + "\nbytes=1\nsha256=" + "ab".repeat(32) + "\nrevision=" + hour);
         }
 
-        assertThat(place().list(Brake.NEVER))
+        assertThat(place().list(Cancellation.NEVER))
                 .extracting(Snapshot::revision)
                 .startsWith(2100L, 2099L)
                 .endsWith(101L);
-        assertThat(place().list(Set.of("prod-scheduled-20250101T000000Z.db"), Brake.NEVER))
+        assertThat(place().list(Set.of("prod-scheduled-20250101T000000Z.db"), Cancellation.NEVER))
                 .anyMatch(copy -> copy.snapshot().revision() == 0);
     }
 

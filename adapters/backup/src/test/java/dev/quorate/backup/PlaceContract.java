@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,14 +41,14 @@ abstract class PlaceContract {
     void what_is_put_comes_back_and_the_age_program_opens_it(int bytes) throws Exception {
         var snapshot = Fixtures.random(home.resolve("one.db"), bytes);
 
-        assertThat(place().put(snapshot, Brake.NEVER)).isTrue();
+        assertThat(place().put(snapshot, Cancellation.NEVER)).isTrue();
 
-        assertThat(place().list(Brake.NEVER))
+        assertThat(place().list(Cancellation.NEVER))
                 .containsExactly(new Snapshot(snapshot.at(), "one.db", bytes, snapshot.sha256(), 7));
-        try (var back = place().open("one.db", Brake.NEVER)) {
+        try (var back = place().open("one.db", Cancellation.NEVER)) {
             Files.copy(back, home.resolve("back.db"));
         }
-        try (var visit = shelf().visit(Brake.NEVER);
+        try (var visit = shelf().visit(Cancellation.NEVER);
                 var stored = visit.read("one.db.age")) {
             Files.copy(stored, home.resolve("one.db.age"));
         }
@@ -72,15 +72,15 @@ abstract class PlaceContract {
                         Fixtures.tool("age-keygen"), "-y", key("offline.key").toString())
                 .strip();
         var blind = new EncryptedPlace(shelf(), AgeKeys.of("", List.of(recipient)));
-        assertThat(blind.put(Fixtures.random(home.resolve("one.db"), 100), Brake.NEVER))
+        assertThat(blind.put(Fixtures.random(home.resolve("one.db"), 100), Cancellation.NEVER))
                 .isTrue();
 
-        assertThat(blind.canOpen()).isFalse();
+        assertThat(blind.canDecrypt()).isFalse();
         assertThat(blind.tryOut()).isEmpty();
-        assertThatThrownBy(() -> place().open("one.db", Brake.NEVER))
+        assertThatThrownBy(() -> place().open("one.db", Cancellation.NEVER))
                 .hasMessageContaining("no key in `key-file` opens");
         var rotated = AgeKeys.of(Files.readString(key("age.key")) + Files.readString(key("offline.key")), List.of());
-        try (var back = new EncryptedPlace(shelf(), rotated).open("one.db", Brake.NEVER)) {
+        try (var back = new EncryptedPlace(shelf(), rotated).open("one.db", Cancellation.NEVER)) {
             assertThat(back.readAllBytes()).isEqualTo(Files.readAllBytes(home.resolve("one.db")));
         }
     }
@@ -91,33 +91,33 @@ abstract class PlaceContract {
         var looks = new AtomicInteger();
         assertThatThrownBy(() -> place().put(large, () -> {
                     if (looks.incrementAndGet() > 150) {
-                        throw new Brake.GaveWay("a run");
+                        throw new Cancellation.Preempted("a run");
                     }
                 }))
-                .isInstanceOf(Brake.GaveWay.class);
+                .isInstanceOf(Cancellation.Preempted.class);
         assertThat(names()).isEmpty();
 
         Files.write(Path.of(large.path()), new byte[] {1}, StandardOpenOption.WRITE);
-        assertThat(place().put(large, Brake.NEVER)).isFalse();
+        assertThat(place().put(large, Cancellation.NEVER)).isFalse();
         assertThat(names()).isEmpty();
     }
 
     @Test
     void deleting_and_trying_leave_nothing() throws Exception {
         assertThat(place().tryOut()).isEmpty();
-        assertThat(place().put(Fixtures.random(home.resolve("one.db"), 100), Brake.NEVER))
+        assertThat(place().put(Fixtures.random(home.resolve("one.db"), 100), Cancellation.NEVER))
                 .isTrue();
         assertThat(place().tryOut()).isEmpty();
         assertThat(names()).containsExactlyInAnyOrder("one.db.age", "one.db.properties");
 
-        place().delete("one.db", Brake.NEVER);
-        place().delete("one.db", Brake.NEVER);
+        place().delete("one.db", Cancellation.NEVER);
+        place().delete("one.db", Cancellation.NEVER);
 
         assertThat(names()).isEmpty();
     }
 
     List<String> names() throws IOException {
-        try (var visit = shelf().visit(Brake.NEVER)) {
+        try (var visit = shelf().visit(Cancellation.NEVER)) {
             return visit.names();
         }
     }

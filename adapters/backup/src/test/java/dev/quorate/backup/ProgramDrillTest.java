@@ -13,8 +13,8 @@ import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.SnapshotInspector;
-import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.RestoreTester;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
 import java.io.File;
@@ -107,16 +107,16 @@ final class ProgramDrillTest {
     @Test
     void a_snapshot_with_a_login_a_lease_and_an_alarm_gives_the_hash_of_its_member_and_leaves_nothing()
             throws Exception {
-        assertThat(drill().damage(saved, Brake.NEVER)).isEmpty();
+        assertThat(drill().findDamage(saved, Cancellation.NEVER)).isEmpty();
 
-        var served = (RestoreDrill.Served) drill().restore(saved, 4, Brake.NEVER);
+        var served = (RestoreTester.Served) drill().restore(saved, 4, Cancellation.NEVER);
 
         assertThat(served.hash()).contains(sourceHash);
         assertThat(served.revision()).isEqualTo(4);
         assertThat(served.keys()).hasValue(3);
         assertThat(home.resolve("drills")).isEmptyDirectory();
         assertThat(workingIn(home)).isEmpty();
-        assertThat(drill().damage(saved, Brake.NEVER))
+        assertThat(drill().findDamage(saved, Cancellation.NEVER))
                 .as("the snapshot itself is not touched")
                 .isEmpty();
     }
@@ -126,7 +126,7 @@ final class ProgramDrillTest {
         var alarmed = Fixtures.snapshot(shared.resolve("corrupt.db"), 4)
                 .with(List.of(new Alarm(new MemberId(1), Alarm.Kind.CORRUPT)));
 
-        var served = (RestoreDrill.Served) drill().restore(alarmed, 4, Brake.NEVER);
+        var served = (RestoreTester.Served) drill().restore(alarmed, 4, Cancellation.NEVER);
 
         assertThat(served.hash()).contains(sourceHash);
     }
@@ -146,8 +146,8 @@ final class ProgramDrillTest {
             source.ctl("snapshot", "save", home.resolve("brief.db").toString());
             // The lease's TTL is field 2, and 600 is 0xd8 0x04. One second is 0x81 0x00.
             var brief = altered(home.resolve("brief.db"), "\u0010\u00d8\u0004", "\u0010\u0081\u0000");
-            var etcd = new LoneEtcd(scratch, kit(), Brake.NEVER);
-            assertThat(etcd.restore(Path.of(brief.path())).succeeds(Brake.NEVER))
+            var etcd = new LoneEtcd(scratch, kit(), Cancellation.NEVER);
+            assertThat(etcd.restore(Path.of(brief.path())).succeeds(Cancellation.NEVER))
                     .isTrue();
             var member = etcd.start(0);
             Await.until("the lease expires", () -> etcd.awaitRevision(member).orElseThrow() != 2);
@@ -199,9 +199,9 @@ final class ProgramDrillTest {
     @Test
     void a_value_that_was_wrong_before_the_checksum_was_made_shows_in_the_hash() throws Exception {
         var wrong = altered(shared.resolve("plain.db"), "yyyy", "yyyY");
-        assertThat(drill().damage(wrong, Brake.NEVER)).isEmpty();
+        assertThat(drill().findDamage(wrong, Cancellation.NEVER)).isEmpty();
 
-        var served = (RestoreDrill.Served) drill().restore(wrong, 4, Brake.NEVER);
+        var served = (RestoreTester.Served) drill().restore(wrong, 4, Cancellation.NEVER);
 
         assertThat(served.hash().orElseThrow().hash()).isNotEqualTo(sourceHash.hash());
     }
@@ -211,7 +211,7 @@ final class ProgramDrillTest {
         // The key's length, in a record of protobuf.
         var wrong = altered(shared.resolve("plain.db"), "\n\u0005first", "\n\u00fffirst");
 
-        assertThat(drill().restore(wrong, 4, Brake.NEVER)).isInstanceOf(RestoreDrill.Rejected.class);
+        assertThat(drill().restore(wrong, 4, Cancellation.NEVER)).isInstanceOf(RestoreTester.Rejected.class);
         assertThat(home.resolve("drills")).isEmptyDirectory();
     }
 
@@ -220,8 +220,9 @@ final class ProgramDrillTest {
         var disordered = altered(shared.resolve("plain.db"), "\0\0\0\0\0\0\0\u0003_", "\0\0\0\0\0\0\0\u0001_");
         var flipped = new Snapshot(saved.at(), disordered.path(), disordered.bytes(), saved.sha256(), 4);
 
-        assertThat(drill().damage(disordered, Brake.NEVER).orElseThrow()).contains("out of order");
-        assertThat(drill().damage(flipped, Brake.NEVER)).contains("it does not match its checksum");
+        assertThat(drill().findDamage(disordered, Cancellation.NEVER).orElseThrow())
+                .contains("out of order");
+        assertThat(drill().findDamage(flipped, Cancellation.NEVER)).contains("it does not match its checksum");
     }
 
     /// Returns a copy with a fitting checksum, as a member with a bad disk would send it.
@@ -238,21 +239,22 @@ final class ProgramDrillTest {
     void an_etcd_of_another_minor_version_is_not_used() throws Exception {
         var programs = standIn("echo 'etcd Version: 3.99.0'");
 
-        assertThat(drill(home, programs).restore(saved, 4, Brake.NEVER)).isInstanceOf(RestoreDrill.NoProgram.class);
+        assertThat(drill(home, programs).restore(saved, 4, Cancellation.NEVER))
+                .isInstanceOf(RestoreTester.NoProgram.class);
     }
 
     @Test
     void an_etcd_that_is_killed_or_never_starts_says_nothing_about_the_snapshot() throws Exception {
         var version = "[ \"$1\" != --version ] || exec " + EtcdBinary.path() + " --version\n";
         var killed = standIn(version + "kill -9 $$");
-        assertThatThrownBy(() -> drill(home, killed).restore(saved, 4, Brake.NEVER))
-                .isInstanceOf(RestoreDrill.OutOfMemory.class);
+        assertThatThrownBy(() -> drill(home, killed).restore(saved, 4, Cancellation.NEVER))
+                .isInstanceOf(RestoreTester.OutOfMemory.class);
         var starved = standIn(version + "echo 'fatal error: runtime: out of memory' >&2; seq 30000 >&2; exit 2");
-        assertThatThrownBy(() -> drill(home, starved).restore(saved, 4, Brake.NEVER))
-                .isInstanceOf(RestoreDrill.OutOfMemory.class);
+        assertThatThrownBy(() -> drill(home, starved).restore(saved, 4, Cancellation.NEVER))
+                .isInstanceOf(RestoreTester.OutOfMemory.class);
 
         var broken = standIn(version + "echo 'panic: not on this kernel' >&2; exit 2");
-        assertThatThrownBy(() -> drill(home, broken).restore(saved, 4, Brake.NEVER))
+        assertThatThrownBy(() -> drill(home, broken).restore(saved, 4, Cancellation.NEVER))
                 .hasMessageContaining("not on this kernel");
     }
 
@@ -269,14 +271,14 @@ final class ProgramDrillTest {
         var stat = Files.writeString(group.resolve("memory.stat"), heap + " 200000000\n" + cache + " 605000000\n");
         var drill = new ProgramDrill(
                 home.resolve("drills"), new EtcdPrograms(OneEtcd.programs()), new SettableClock(Fixtures.NOON), home);
-        assertThat(drill.restore(saved, 4, Brake.NEVER)).isInstanceOf(RestoreDrill.Served.class);
+        assertThat(drill.restore(saved, 4, Cancellation.NEVER)).isInstanceOf(RestoreTester.Served.class);
 
         assertThatThrownBy(() -> drill.restore(saved, 4, () -> {
                     if (isListening(home)) {
                         Files.writeString(stat, heap + " 750000000\n");
                     }
                 }))
-                .isInstanceOf(RestoreDrill.OutOfMemory.class)
+                .isInstanceOf(RestoreTester.OutOfMemory.class)
                 .hasMessageContaining("limit of 768 MiB");
         assertThat(workingIn(home)).isEmpty();
     }
@@ -294,10 +296,10 @@ final class ProgramDrillTest {
     void a_drill_that_gives_way_leaves_nothing() {
         assertThatThrownBy(() -> drill().restore(saved, 4, () -> {
                     if (isListening(home)) {
-                        throw new Brake.GaveWay("a run");
+                        throw new Cancellation.Preempted("a run");
                     }
                 }))
-                .isInstanceOf(Brake.GaveWay.class);
+                .isInstanceOf(Cancellation.Preempted.class);
 
         assertThat(home.resolve("drills")).isEmptyDirectory();
         assertThat(workingIn(home)).isEmpty();

@@ -8,9 +8,9 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.List;
@@ -169,21 +169,21 @@ public abstract class EtcdContract {
     void a_removed_member_is_out_of_the_list_and_cannot_be_removed_again() {
         var target = follower(settled()).status().memberId();
         var via = leader(settled()).endpoint();
-        assertThat(unlessNotNow(new EtcdCall.Remove(target), via)).isInstanceOf(Outcome.Done.class);
+        assertThat(unlessNotNow(new EtcdCall.Remove(target), via)).isInstanceOf(CallOutcome.Done.class);
         eventually("the list is shorter", () -> Optional.of(membersAt(via)).filter(list -> list.size() == 2));
         assertThat(membersAt(via)).extracting(Member::id).doesNotContain(target);
-        assertThat(call(new EtcdCall.Remove(target), via)).isInstanceOf(Outcome.Refused.class);
+        assertThat(call(new EtcdCall.Remove(target), via)).isInstanceOf(CallOutcome.Refused.class);
     }
 
     @Test
     void a_voter_is_added_once_and_has_not_started() {
         var via = leader(settled()).endpoint();
         var url = newPeerUrl();
-        assertThat(unlessNotNow(new EtcdCall.Add(url, false), via)).isInstanceOf(Outcome.Done.class);
+        assertThat(unlessNotNow(new EtcdCall.Add(url, false), via)).isInstanceOf(CallOutcome.Done.class);
         var voter = eventually("the voter is listed", () -> memberAt(url, via));
         assertThat(voter.voter()).isTrue();
         assertThat(voter.started()).isFalse();
-        assertThat(call(new EtcdCall.Add(url, false), via)).isNotInstanceOf(Outcome.Done.class);
+        assertThat(call(new EtcdCall.Add(url, false), via)).isNotInstanceOf(CallOutcome.Done.class);
         assertThat(membersAt(via)).hasSize(4);
     }
 
@@ -193,15 +193,15 @@ public abstract class EtcdContract {
         var via = leader(seen).endpoint();
         var member = follower(seen).status().memberId();
         var url = newPeerUrl();
-        assertThat(unlessNotNow(new EtcdCall.Update(member, url), via)).isInstanceOf(Outcome.Done.class);
+        assertThat(unlessNotNow(new EtcdCall.Update(member, url), via)).isInstanceOf(CallOutcome.Done.class);
         assertThat(eventually("it has it", () -> memberAt(url, via)).id()).isEqualTo(member);
-        assertThat(call(new EtcdCall.Update(STRANGER, newPeerUrl()), via)).isInstanceOf(Outcome.Refused.class);
+        assertThat(call(new EtcdCall.Update(STRANGER, newPeerUrl()), via)).isInstanceOf(CallOutcome.Refused.class);
     }
 
     @Test
     void who_never_was_a_member_is_not_removed() {
         var leader = leader(settled());
-        assertThat(call(new EtcdCall.Remove(STRANGER), leader.endpoint())).isInstanceOf(Outcome.Refused.class);
+        assertThat(call(new EtcdCall.Remove(STRANGER), leader.endpoint())).isInstanceOf(CallOutcome.Refused.class);
         assertThat(current(leader(settled())).members())
                 .isEqualTo(current(leader).members());
     }
@@ -211,7 +211,7 @@ public abstract class EtcdContract {
         var seen = settled();
         var dead = indexOf(follower(seen));
         killMember(dead);
-        assertThat(call(new EtcdCall.Remove(STRANGER), endpoints().get(dead))).isInstanceOf(Outcome.NotNow.class);
+        assertThat(call(new EtcdCall.Remove(STRANGER), endpoints().get(dead))).isInstanceOf(CallOutcome.NotNow.class);
     }
 
     /// The removal is in the leader's log and may or may not commit once the others are back. Only a look shows which.
@@ -226,14 +226,14 @@ public abstract class EtcdContract {
         var target = seen.get(others[0]).status().memberId();
         IntStream.of(others).forEach(this::freezeMember);
         assertThat(etcd().call(new EtcdCall.Remove(target), leader.endpoint(), SHORT))
-                .isInstanceOf(Outcome.Unknown.class);
+                .isInstanceOf(CallOutcome.Unknown.class);
         IntStream.of(others).forEach(this::thawMember);
 
         var via = leader.endpoint();
         eventually("a quorum reads again", () -> currentAt(indexOf(leader)));
         var gone = membersAt(via).stream().noneMatch(member -> member.id().equals(target));
         var again = unlessNotNow(new EtcdCall.Remove(target), via);
-        assertThat(again).isInstanceOf(gone ? Outcome.Refused.class : Outcome.Done.class);
+        assertThat(again).isInstanceOf(gone ? CallOutcome.Refused.class : CallOutcome.Done.class);
         assertThat(membersAt(via)).extracting(Member::id).doesNotContain(target);
     }
 
@@ -242,15 +242,15 @@ public abstract class EtcdContract {
         assertThat(view.evidence().took()).isLessThan(hasVirtualTime() ? SHORT.plusSeconds(5) : Await.DEADLINE);
     }
 
-    Outcome call(EtcdCall call, Url via) {
+    CallOutcome call(EtcdCall call, Url via) {
         return etcd().call(call, via, Await.DEADLINE);
     }
 
     /// Repeats the call until the outcome is not `NotNow`, and returns that outcome.
-    Outcome unlessNotNow(EtcdCall call, Url via) {
+    CallOutcome unlessNotNow(EtcdCall call, Url via) {
         return eventually(
                 call + " is decided",
-                () -> Optional.of(call(call, via)).filter(outcome -> !(outcome instanceof Outcome.NotNow)));
+                () -> Optional.of(call(call, via)).filter(outcome -> !(outcome instanceof CallOutcome.NotNow)));
     }
 
     /// Waits until all three members serve reads and follow one leader.

@@ -2,8 +2,8 @@ package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ public abstract class EtcdV2Contract extends EtcdContract {
                 new EtcdCall.Promote(follower),
                 new EtcdCall.MoveLeader(follower),
                 new EtcdCall.Save("never.db"))) {
-            assertThat(call(call, leader.endpoint())).as(call.toString()).isInstanceOf(Outcome.Refused.class);
+            assertThat(call(call, leader.endpoint())).as(call.toString()).isInstanceOf(CallOutcome.Refused.class);
         }
         assertThat(etcd().snapshots()).isEmpty();
         assertThat(current(leader(settled())).members())

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.List;
@@ -19,17 +19,17 @@ public abstract class EtcdV3Contract extends EtcdContract {
     void a_learner_is_added_once_and_alone_and_is_not_promoted_before_it_is_in_sync() {
         var via = leader(settled()).endpoint();
         var url = newPeerUrl();
-        assertThat(unlessNotNow(new EtcdCall.Add(url, true), via)).isInstanceOf(Outcome.Done.class);
+        assertThat(unlessNotNow(new EtcdCall.Add(url, true), via)).isInstanceOf(CallOutcome.Done.class);
         var learner = eventually("the learner is listed", () -> memberAt(url, via));
         assertThat(learner.learner()).isTrue();
         assertThat(learner.started()).isFalse();
 
-        assertThat(call(new EtcdCall.Promote(learner.id()), via)).isInstanceOf(Outcome.NotNow.class);
-        assertThat(call(new EtcdCall.Add(url, true), via)).isInstanceOf(Outcome.Refused.class);
-        assertThat(call(new EtcdCall.Add(newPeerUrl(), true), via)).isInstanceOf(Outcome.Refused.class);
+        assertThat(call(new EtcdCall.Promote(learner.id()), via)).isInstanceOf(CallOutcome.NotNow.class);
+        assertThat(call(new EtcdCall.Add(url, true), via)).isInstanceOf(CallOutcome.Refused.class);
+        assertThat(call(new EtcdCall.Add(newPeerUrl(), true), via)).isInstanceOf(CallOutcome.Refused.class);
         assertThat(membersAt(via)).hasSize(4);
 
-        assertThat(unlessNotNow(new EtcdCall.Remove(learner.id()), via)).isInstanceOf(Outcome.Done.class);
+        assertThat(unlessNotNow(new EtcdCall.Remove(learner.id()), via)).isInstanceOf(CallOutcome.Done.class);
         assertThat(memberAt(url, via)).isEmpty();
     }
 
@@ -40,7 +40,7 @@ public abstract class EtcdV3Contract extends EtcdContract {
         var via = leader(seen).endpoint();
         killMember(dead);
         letTimePass(Duration.ofSeconds(1));
-        assertThat(call(new EtcdCall.Add(newPeerUrl(), true), via)).isInstanceOf(Outcome.NotNow.class);
+        assertThat(call(new EtcdCall.Add(newPeerUrl(), true), via)).isInstanceOf(CallOutcome.NotNow.class);
         assertThat(membersAt(via)).hasSize(3);
     }
 
@@ -48,7 +48,7 @@ public abstract class EtcdV3Contract extends EtcdContract {
     void leadership_moves_where_it_was_sent() {
         var seen = settled();
         var to = follower(seen).status().memberId();
-        assertThat(call(new EtcdCall.MoveLeader(to), leader(seen).endpoint())).isInstanceOf(Outcome.Done.class);
+        assertThat(call(new EtcdCall.MoveLeader(to), leader(seen).endpoint())).isInstanceOf(CallOutcome.Done.class);
         assertThat(leader(settled()).status().memberId()).isEqualTo(to);
     }
 
@@ -58,12 +58,12 @@ public abstract class EtcdV3Contract extends EtcdContract {
         var leader = leader(seen);
         var follower = follower(seen);
         assertThat(call(new EtcdCall.MoveLeader(follower.status().memberId()), follower.endpoint()))
-                .isInstanceOf(Outcome.Refused.class);
-        assertThat(call(new EtcdCall.MoveLeader(STRANGER), leader.endpoint())).isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CallOutcome.Refused.class);
+        assertThat(call(new EtcdCall.MoveLeader(STRANGER), leader.endpoint())).isInstanceOf(CallOutcome.Refused.class);
         assertThat(call(new EtcdCall.Promote(follower.status().memberId()), leader.endpoint()))
-                .isInstanceOf(Outcome.Refused.class);
-        assertThat(call(new EtcdCall.Promote(STRANGER), leader.endpoint())).isInstanceOf(Outcome.Refused.class);
-        assertThat(call(new EtcdCall.Remove(STRANGER), leader.endpoint())).isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CallOutcome.Refused.class);
+        assertThat(call(new EtcdCall.Promote(STRANGER), leader.endpoint())).isInstanceOf(CallOutcome.Refused.class);
+        assertThat(call(new EtcdCall.Remove(STRANGER), leader.endpoint())).isInstanceOf(CallOutcome.Refused.class);
         assertThat(current(leader(settled())).members())
                 .isEqualTo(current(leader).members());
     }
@@ -73,16 +73,16 @@ public abstract class EtcdV3Contract extends EtcdContract {
         var revision = current(settled().getFirst()).revision();
         var via = endpoints().getFirst();
         assertThat(etcd().snapshots()).isEmpty();
-        assertThat(save("first.db", via)).isInstanceOf(Outcome.Done.class);
+        assertThat(save("first.db", via)).isInstanceOf(CallOutcome.Done.class);
         var kept = etcd().snapshots().getFirst();
         assertThat(kept.path()).endsWith("first.db");
         assertThat(kept.bytes()).isPositive();
         assertThat(kept.sha256()).matches("[0-9a-f]{64}");
         assertThat(kept.revision()).isGreaterThanOrEqualTo(revision);
 
-        assertThat(save("first.db", via)).isInstanceOf(Outcome.Refused.class);
+        assertThat(save("first.db", via)).isInstanceOf(CallOutcome.Refused.class);
         letTimePass(POLL_INTERVAL);
-        assertThat(save("second.db", via)).isInstanceOf(Outcome.Done.class);
+        assertThat(save("second.db", via)).isInstanceOf(CallOutcome.Done.class);
         assertThat(etcd().snapshots().getFirst().path()).endsWith("second.db");
     }
 
@@ -91,11 +91,11 @@ public abstract class EtcdV3Contract extends EtcdContract {
         var seen = settled();
         var via = leader(seen).endpoint();
         var url = newPeerUrl();
-        assertThat(unlessNotNow(new EtcdCall.Add(url, true), via)).isInstanceOf(Outcome.Done.class);
+        assertThat(unlessNotNow(new EtcdCall.Add(url, true), via)).isInstanceOf(CallOutcome.Done.class);
         var learner = eventually("the learner is listed", () -> memberAt(url, via));
         var stored = eventually(
                 "the learner is stored",
-                () -> Optional.of(etcd().members(via, Await.DEADLINE))
+                () -> Optional.of(etcd().readStoredMembers(via, Await.DEADLINE))
                         .filter(list -> list instanceof StoredMembers.Listed(var members) && members.size() == 4));
         assertThat(((StoredMembers.Listed) stored).members())
                 .containsExactlyInAnyOrderElementsOf(membersAt(via).stream()
@@ -108,14 +108,14 @@ public abstract class EtcdV3Contract extends EtcdContract {
 
         var dead = indexOf(follower(seen));
         killMember(dead);
-        assertThat(etcd().members(endpoints().get(dead), SHORT)).isInstanceOf(StoredMembers.Unread.class);
+        assertThat(etcd().readStoredMembers(endpoints().get(dead), SHORT)).isInstanceOf(StoredMembers.Unread.class);
     }
 
     @Test
     void a_snapshot_stays_in_its_directory() {
         settled();
         for (var name : List.of("../outside.db", "/outside.db", ".hidden", "..", "", "a b", "a\nb")) {
-            assertThat(save(name, endpoints().getFirst())).as(name).isInstanceOf(Outcome.Refused.class);
+            assertThat(save(name, endpoints().getFirst())).as(name).isInstanceOf(CallOutcome.Refused.class);
         }
         assertThat(etcd().snapshots()).isEmpty();
     }
@@ -125,19 +125,19 @@ public abstract class EtcdV3Contract extends EtcdContract {
         settled();
         killMember(1);
         killMember(2);
-        assertThat(save("last.db", endpoints().getFirst())).isInstanceOf(Outcome.Done.class);
+        assertThat(save("last.db", endpoints().getFirst())).isInstanceOf(CallOutcome.Done.class);
     }
 
     @Test
     void a_dead_member_gives_no_snapshot_and_nothing_is_left_of_the_attempt() {
         settled();
         killMember(1);
-        assertThat(save("never.db", endpoints().get(1))).isInstanceOf(Outcome.NotNow.class);
+        assertThat(save("never.db", endpoints().get(1))).isInstanceOf(CallOutcome.NotNow.class);
         assertThat(etcd().snapshots()).isEmpty();
-        assertThat(save("never.db", endpoints().getFirst())).isInstanceOf(Outcome.Done.class);
+        assertThat(save("never.db", endpoints().getFirst())).isInstanceOf(CallOutcome.Done.class);
     }
 
-    private Outcome save(String name, Url via) {
+    private CallOutcome save(String name, Url via) {
         return etcd().call(new EtcdCall.Save(name), via, Await.DEADLINE);
     }
 }

@@ -10,9 +10,9 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.List;
@@ -116,7 +116,7 @@ public abstract class HostContract {
 
     @Test
     void a_fenced_unit_is_masked_and_stopped_and_its_data_is_still_seen() {
-        assertThat(act(new Action.Fence(host(), unit()))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.Fence(host(), unit()))).isInstanceOf(CallOutcome.Done.class);
         var view = look();
         assertThat(view.unit()).hasValueSatisfying(unit -> {
             assertThat(unit.name()).isEqualTo(unit());
@@ -126,11 +126,11 @@ public abstract class HostContract {
         });
         assertThat(view.data())
                 .hasValueSatisfying(data -> assertThat(data.wal()).isPresent());
-        assertThat(act(new Action.Fence(host(), unit()))).as("already so").isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.Fence(host(), unit()))).as("already so").isInstanceOf(CallOutcome.Done.class);
         assertThat(act(new Action.Start(host(), unit(), peerUrl())))
                 .as("nobody starts it by accident")
-                .isInstanceOf(Outcome.Refused.class);
-        assertThat(act(new Action.UnmaskAndStart(host(), unit()))).isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Refused.class);
+        assertThat(act(new Action.UnmaskAndStart(host(), unit()))).isInstanceOf(CallOutcome.Done.class);
         eventually(this::look, this::restored);
     }
 
@@ -143,9 +143,9 @@ public abstract class HostContract {
                 new Action.UnmaskAndReload(host(), unit()),
                 new Action.RemoveDropIn(host(), unit(), dropIn()),
                 new Action.Reload(host(), unit()))) {
-            var acted = hosts().actAndLook(action, focus(), Await.DEADLINE);
-            assertThat(acted.outcome()).as("%s", action).isInstanceOf(Outcome.Done.class);
-            var after = acted.view().flatMap(HostView::seen).orElseThrow();
+            var actionResult = hosts().actAndObserve(action, focus(), Await.DEADLINE);
+            assertThat(actionResult.outcome()).as("%s", action).isInstanceOf(CallOutcome.Done.class);
+            var after = actionResult.view().flatMap(HostView::seen).orElseThrow();
             var seen = look().seen().orElseThrow();
             assertThat(after.owner()).as("after %s", action).isEqualTo(seen.owner());
             assertThat(after.data()).isEqualTo(seen.data());
@@ -153,20 +153,21 @@ public abstract class HostContract {
             assertThat(after.machineId()).isEqualTo(seen.machineId());
             assertThat(after.etcdVersion()).isEqualTo(seen.etcdVersion());
         }
-        assertThat(act(new Action.Start(host(), unit(), peerUrl()))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.Start(host(), unit(), peerUrl()))).isInstanceOf(CallOutcome.Done.class);
         eventually(this::look, this::restored);
     }
 
     @Test
     void an_act_that_was_refused_saw_nothing() {
-        var refused = hosts().actAndLook(new Action.SetAside(host(), dataDirectory(), SUFFIX), focus(), Await.DEADLINE);
-        assertThat(refused.outcome()).isInstanceOf(Outcome.Refused.class);
+        var refused =
+                hosts().actAndObserve(new Action.SetAside(host(), dataDirectory(), SUFFIX), focus(), Await.DEADLINE);
+        assertThat(refused.outcome()).isInstanceOf(CallOutcome.Refused.class);
         assertThat(refused.view()).isEmpty();
     }
 
     @Test
     void the_data_of_a_running_member_is_not_set_aside() {
-        assertThat(act(new Action.SetAside(host(), dataDirectory(), SUFFIX))).isInstanceOf(Outcome.Refused.class);
+        assertThat(act(new Action.SetAside(host(), dataDirectory(), SUFFIX))).isInstanceOf(CallOutcome.Refused.class);
         assertThat(entries()).contains("member");
     }
 
@@ -176,11 +177,11 @@ public abstract class HostContract {
         act(new Action.Fence(host(), unit()));
         for (var times = 0; times < 2; times++) {
             assertThat(act(new Action.SetAside(host(), dataDirectory(), SUFFIX)))
-                    .isInstanceOf(Outcome.Done.class);
+                    .isInstanceOf(CallOutcome.Done.class);
             assertThat(entries()).contains("member." + SUFFIX).doesNotContain("member");
         }
         for (var times = 0; times < 2; times++) {
-            assertThat(act(new Action.PutBack(host(), dataDirectory(), SUFFIX))).isInstanceOf(Outcome.Done.class);
+            assertThat(act(new Action.PutBack(host(), dataDirectory(), SUFFIX))).isInstanceOf(CallOutcome.Done.class);
             assertThat(entries()).contains("member").doesNotContain("member." + SUFFIX);
         }
         assertThat(look().data().orElseThrow().wal()).isEqualTo(before);
@@ -188,9 +189,9 @@ public abstract class HostContract {
 
     @Test
     void the_log_of_a_stopped_member_is_read_to_its_end_and_that_of_a_running_one_is_not() {
-        assertThat(readLog(host(), dataDirectory())).isInstanceOf(LogRead.NotRead.class);
+        assertThat(readLog(host(), dataDirectory())).isInstanceOf(WalResult.NotRead.class);
         act(new Action.Fence(host(), unit()));
-        assertThat(readLog(host(), dataDirectory())).isInstanceOfSatisfying(LogRead.Read.class, read -> {
+        assertThat(readLog(host(), dataDirectory())).isInstanceOfSatisfying(WalResult.Read.class, read -> {
             assertThat(read.end().term()).isPositive();
             assertThat(read.end().index()).isPositive();
             assertThat(read.end().commit()).isBetween(1L, read.end().index());
@@ -211,7 +212,7 @@ public abstract class HostContract {
                 readLog(unreachable(), dataDirectory()))) {
             assertThat(answer)
                     .isInstanceOfSatisfying(
-                            LogRead.NotRead.class,
+                            WalResult.NotRead.class,
                             no -> assertThat(no.why()).isNotEmpty().endsWith("."));
         }
     }
@@ -220,24 +221,24 @@ public abstract class HostContract {
     void a_drop_in_is_on_disk_at_once_and_computed_after_a_reload_and_leaves_no_trace() {
         var before = look().unit().orElseThrow();
         assertThat(act(new Action.WriteDropIn(host(), unit(), dropIn(), DROP_IN)))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
         var written = look().unit().orElseThrow();
         assertThat(written.dropIns()).contains(new HostView.DropIn(dropIn(), Fingerprint.sha256(DROP_IN)));
         assertThat(written.loadedDropIns()).doesNotContain(dropIn());
         assertThat(written.environment()).doesNotContainKey("QUORATE_CONTRACT");
 
-        assertThat(act(new Action.Reload(host(), unit()))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.Reload(host(), unit()))).isInstanceOf(CallOutcome.Done.class);
         var loaded = look().unit().orElseThrow();
         assertThat(loaded.loadedDropIns()).contains(dropIn());
         assertThat(loaded.environment()).containsEntry("QUORATE_CONTRACT", "a=b,c");
         assertThat(loaded.needsReload()).isFalse();
         assertThat(loaded.mainPid()).isEqualTo(before.mainPid());
 
-        assertThat(act(new Action.RemoveDropIn(host(), unit(), dropIn()))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.RemoveDropIn(host(), unit(), dropIn()))).isInstanceOf(CallOutcome.Done.class);
         assertThat(act(new Action.RemoveDropIn(host(), unit(), dropIn())))
                 .as("already so")
-                .isInstanceOf(Outcome.Done.class);
-        assertThat(act(new Action.Reload(host(), unit()))).isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
+        assertThat(act(new Action.Reload(host(), unit()))).isInstanceOf(CallOutcome.Done.class);
         assertThat(look().unit()).contains(before);
     }
 
@@ -246,12 +247,12 @@ public abstract class HostContract {
         var before = look().unit().orElseThrow();
         for (var content : List.of("ETCD_NAME=one\n", "ETCD_NAME='two'\n", "ETCD_NAME='two'\n")) {
             assertThat(act(new Action.WriteSettings(host(), SETTINGS, "root", content)))
-                    .isInstanceOf(Outcome.Done.class);
+                    .isInstanceOf(CallOutcome.Done.class);
             assertThat(look().unit().orElseThrow().settingsFiles())
                     .contains(new HostView.DropIn(SETTINGS, Fingerprint.sha256(content)));
         }
         for (var times = 0; times < 2; times++) {
-            assertThat(act(new Action.RemoveSettings(host(), SETTINGS))).isInstanceOf(Outcome.Done.class);
+            assertThat(act(new Action.RemoveSettings(host(), SETTINGS))).isInstanceOf(CallOutcome.Done.class);
             assertThat(look().unit()).contains(before);
         }
     }
@@ -261,14 +262,14 @@ public abstract class HostContract {
         var before = look().unit().orElseThrow();
         assertThat(before.startsAtBoot()).isTrue();
         for (var times = 0; times < 2; times++) {
-            assertThat(act(new Action.Disable(host(), unit()))).isInstanceOf(Outcome.Done.class);
+            assertThat(act(new Action.Disable(host(), unit()))).isInstanceOf(CallOutcome.Done.class);
             var disabled = look().unit().orElseThrow();
             assertThat(disabled.startsAtBoot()).isFalse();
             assertThat(disabled.mainPid()).isEqualTo(before.mainPid());
             assertThat(disabled.needsReload()).isFalse();
         }
         for (var times = 0; times < 2; times++) {
-            assertThat(act(new Action.Enable(host(), unit()))).isInstanceOf(Outcome.Done.class);
+            assertThat(act(new Action.Enable(host(), unit()))).isInstanceOf(CallOutcome.Done.class);
             assertThat(look().unit()).contains(before);
         }
     }
@@ -277,11 +278,11 @@ public abstract class HostContract {
     void a_copy_of_the_data_is_beside_it_with_its_checksums_and_changes_nothing() {
         assertThat(act(new Action.CopyData(host(), dataDirectory(), "contract-running")))
                 .as("a running member is not copied")
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CallOutcome.Refused.class);
         act(new Action.Fence(host(), unit()));
         var before = look().data().orElseThrow();
         for (var times = 0; times < 2; times++) {
-            assertThat(act(new Action.CopyData(host(), dataDirectory(), COPY))).isInstanceOf(Outcome.Done.class);
+            assertThat(act(new Action.CopyData(host(), dataDirectory(), COPY))).isInstanceOf(CallOutcome.Done.class);
             var after = look().data().orElseThrow();
             assertThat(after.wal()).isEqualTo(before.wal());
             assertThat(after.entries())
@@ -296,7 +297,7 @@ public abstract class HostContract {
         var before = look().data().orElseThrow();
         for (var times = 0; times < 2; times++) {
             assertThat(act(new Action.BackUpData(host(), dataDirectory(), COPY)))
-                    .isInstanceOf(Outcome.Done.class);
+                    .isInstanceOf(CallOutcome.Done.class);
             var after = look().data().orElseThrow();
             assertThat(after.wal()).isEqualTo(before.wal());
             assertThat(after.entries())
@@ -307,7 +308,7 @@ public abstract class HostContract {
 
     @Test
     void a_member_that_votes_is_stopped_as_a_unit_is() {
-        assertThat(act(new Action.StopMember(host(), unit(), new MemberId(7)))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.StopMember(host(), unit(), new MemberId(7)))).isInstanceOf(CallOutcome.Done.class);
         assertThat(look().unit()).hasValueSatisfying(found -> {
             assertThat(found.masked()).isTrue();
             assertThat(found.stopped()).isTrue();
@@ -317,19 +318,19 @@ public abstract class HostContract {
     @Test
     void a_masked_unit_is_unmasked_by_the_reload_and_then_started() {
         act(new Action.Fence(host(), unit()));
-        assertThat(act(new Action.UnmaskAndReload(host(), unit()))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.UnmaskAndReload(host(), unit()))).isInstanceOf(CallOutcome.Done.class);
         var stopped = look().unit().orElseThrow();
         assertThat(stopped.masked()).isFalse();
         assertThat(stopped.running()).isFalse();
-        assertThat(act(new Action.Start(host(), unit(), peerUrl()))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.Start(host(), unit(), peerUrl()))).isInstanceOf(CallOutcome.Done.class);
         eventually(this::look, this::restored);
     }
 
     @Test
     void what_the_unit_logs_from_now_on_comes_once_and_in_order() {
         var lines = new CopyOnWriteArrayList<String>();
-        try (var following = hosts().follow(host(), unit(), lines::add)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts().followJournal(host(), unit(), lines::add)) {
+            assertThat(journalTail).isNotNull();
             act(new Action.Fence(host(), unit()));
             eventually(() -> lines, seen -> seen.stream().anyMatch(this::saysStopped));
         }
@@ -348,7 +349,7 @@ public abstract class HostContract {
             assertThat(unreached.instead()).endsWith(".");
         });
         assertThat(hosts().act(new Action.Fence(unreachable(), unit()), deadline))
-                .isNotInstanceOf(Outcome.Done.class);
+                .isNotInstanceOf(CallOutcome.Done.class);
     }
 
     protected final HostView look() {
@@ -359,11 +360,11 @@ public abstract class HostContract {
         return new HostFocus(host(), unit(), dataDirectory());
     }
 
-    protected final Outcome act(Action.OnHost action) {
+    protected final CallOutcome act(Action.OnHost action) {
         return hosts().act(action, Await.DEADLINE);
     }
 
-    private LogRead readLog(Address host, String directory) {
+    private WalResult readLog(Address host, String directory) {
         return hosts().readLog(host, directory, Await.DEADLINE);
     }
 

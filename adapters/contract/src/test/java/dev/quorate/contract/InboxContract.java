@@ -2,11 +2,11 @@ package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Inbox.Left;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.Inbox;
+import dev.quorate.core.port.store.Inbox.UnfinishedMessage;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,8 @@ public abstract class InboxContract {
         inbox.claim(delivery("Ev2"));
         inbox.markDone(delivery("Ev2"));
         assertThat(reopened(inbox).unfinished(START.plusSeconds(9)))
-                .containsExactly(new Left(delivery("Ev3"), false), new Left(delivery("Ev1"), true));
+                .containsExactly(
+                        new UnfinishedMessage(delivery("Ev3"), false), new UnfinishedMessage(delivery("Ev1"), true));
     }
 
     @Test
@@ -97,34 +98,39 @@ public abstract class InboxContract {
     @Test
     void everything_that_was_said_comes_back_as_it_was_said() {
         var inbox = inbox();
-        var deliveries = Arrays.stream(Manner.values())
-                .map(manner -> new Incoming(
+        var deliveries = Arrays.stream(Addressing.values())
+                .map(addressing -> new IncomingMessage(
                         new People.Account(
-                                "slack", "U024BE7LH", Optional.of("root").filter(_ -> manner == Manner.ADDRESSED)),
+                                "slack",
+                                "U024BE7LH",
+                                Optional.of("root").filter(_ -> addressing == Addressing.ADDRESSED)),
                         new Place("slack:C024BE91L", "in:1712345678.000100:U024BE7LH"),
                         "approve 7f3a because \"it's\" d\u00fcster \ud83d\ude80\n and 'more'",
-                        manner,
-                        Optional.of("Ev-" + manner)))
+                        addressing,
+                        Optional.of("Ev-" + addressing)))
                 .toList();
         deliveries.forEach(said -> inbox.add(said, START));
         assertThat(reopened(inbox).unfinished(START))
-                .isEqualTo(
-                        deliveries.stream().map(said -> new Left(said, false)).toList());
+                .isEqualTo(deliveries.stream()
+                        .map(said -> new UnfinishedMessage(said, false))
+                        .toList());
     }
 
     @Test
     void the_same_id_in_another_chat_is_another_delivery() {
         var inbox = inbox();
-        var there = new Incoming(
+        var there = new IncomingMessage(
                 new People.Account("discord", "80351110224678912"),
                 new Place("discord:1098765432109876543", "7"),
                 "status",
-                Manner.ADDRESSED,
+                Addressing.ADDRESSED,
                 Optional.of("Ev1"));
         assertThat(inbox.add(delivery("Ev1"), START)).isTrue();
         assertThat(inbox.add(there, START)).isTrue();
         inbox.markDone(there);
-        assertThat(inbox.unfinished(START)).extracting(Left::incoming).containsExactly(delivery("Ev1"));
+        assertThat(inbox.unfinished(START))
+                .extracting(UnfinishedMessage::incoming)
+                .containsExactly(delivery("Ev1"));
     }
 
     @Test
@@ -154,15 +160,15 @@ public abstract class InboxContract {
             thread.join();
         }
         assertThat(first).hasValue(1);
-        assertThat(inbox.unfinished(START)).isEqualTo(List.of(new Left(delivery("Ev1"), false)));
+        assertThat(inbox.unfinished(START)).isEqualTo(List.of(new UnfinishedMessage(delivery("Ev1"), false)));
     }
 
-    private static Incoming delivery(String id) {
-        return new Incoming(
+    private static IncomingMessage delivery(String id) {
+        return new IncomingMessage(
                 new People.Account("slack", "U024BE7LH"),
                 new Place("slack:C024BE91L", "top:1712345678.000100:U024BE7LH"),
                 "status",
-                Manner.ADDRESSED,
+                Addressing.ADDRESSED,
                 Optional.of(id));
     }
 }

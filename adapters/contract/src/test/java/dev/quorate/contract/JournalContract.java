@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Target;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -52,31 +52,31 @@ public abstract class JournalContract {
     private final EventSamples samples = new EventSamples(20261122);
 
     /// A journal that nobody has written to.
-    protected abstract Journal journal();
+    protected abstract AuditRecord journal();
 
     /// The same record after its journal was closed and opened again.
-    protected abstract Journal reopened(Journal journal);
+    protected abstract AuditRecord reopened(AuditRecord auditRecord);
 
     @Test
     void every_event_comes_back_as_it_was_written_also_after_reopening() {
-        var journal = journal();
+        var auditRecord = journal();
         var written = new ArrayList<Entry>();
-        written.add(append(journal, FIRST, 0, samples.proposed()));
+        written.add(append(auditRecord, FIRST, 0, samples.proposed()));
         for (var event : samples.followers()) {
-            written.add(append(journal, FIRST, written.size(), event));
+            written.add(append(auditRecord, FIRST, written.size(), event));
         }
-        assertThat(journal.entries(FIRST)).isEqualTo(written);
-        assertThat(reopened(journal).entries(FIRST)).isEqualTo(written);
+        assertThat(auditRecord.entries(FIRST)).isEqualTo(written);
+        assertThat(reopened(auditRecord).entries(FIRST)).isEqualTo(written);
     }
 
     @Test
     void a_plan_read_back_has_the_digest_that_people_voted_on() {
-        var journal = journal();
+        var auditRecord = journal();
         for (int number = 0; number < PROPOSALS; number++) {
             var run = new RunId("run-" + number);
             var written = samples.proposed();
-            append(journal, run, 0, written);
-            var read = journal.entries(run).getFirst().event();
+            append(auditRecord, run, 0, written);
+            var read = auditRecord.entries(run).getFirst().event();
             assertThat(read).isEqualTo(written);
             assertThat(((RunEvent.Proposed) read).request().plan().digest())
                     .isEqualTo(written.request().plan().digest());
@@ -92,54 +92,54 @@ public abstract class JournalContract {
 
     @Test
     void an_append_tells_where_the_event_is() {
-        var journal = journal();
+        var auditRecord = journal();
         var proposed = samples.proposed();
-        assertThat(journal.append(FIRST, 0, START, proposed)).isEqualTo(new Entry(FIRST, 1, START, proposed));
+        assertThat(auditRecord.append(FIRST, 0, START, proposed)).isEqualTo(new Entry(FIRST, 1, START, proposed));
         var stop = new RunEvent.StopAsked("grace");
-        assertThat(journal.append(FIRST, 1, START, stop)).isEqualTo(new Entry(FIRST, 2, START, stop));
+        assertThat(auditRecord.append(FIRST, 1, START, stop)).isEqualTo(new Entry(FIRST, 2, START, stop));
     }
 
     @Test
     void an_append_after_an_outdated_sequence_is_refused_and_names_both() {
-        var journal = begun(FIRST);
-        append(journal, FIRST, 1, new RunEvent.Stopped("step 2 is proven"));
-        append(journal, FIRST, 2, new RunEvent.Resumed("grace"));
-        assertThatThrownBy(() -> append(journal, FIRST, 1, new RunEvent.Resumed("heidi")))
-                .isInstanceOf(JournalException.class)
+        var auditRecord = begun(FIRST);
+        append(auditRecord, FIRST, 1, new RunEvent.Stopped("step 2 is proven"));
+        append(auditRecord, FIRST, 2, new RunEvent.Resumed("grace"));
+        assertThatThrownBy(() -> append(auditRecord, FIRST, 1, new RunEvent.Resumed("heidi")))
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining(FIRST.value())
                 .hasMessageContaining("event 2")
                 .hasMessageMatching(".*\\b3\\b.*");
-        assertThat(journal.entries(FIRST)).hasSize(3);
+        assertThat(auditRecord.entries(FIRST)).hasSize(3);
     }
 
     @Test
     void an_append_that_would_leave_a_gap_is_refused() {
-        var journal = begun(FIRST);
-        assertThatThrownBy(() -> append(journal, FIRST, 2, new RunEvent.Resumed("grace")))
-                .isInstanceOf(JournalException.class);
-        assertThat(journal.entries(FIRST)).hasSize(1);
+        var auditRecord = begun(FIRST);
+        assertThatThrownBy(() -> append(auditRecord, FIRST, 2, new RunEvent.Resumed("grace")))
+                .isInstanceOf(StoreException.class);
+        assertThat(auditRecord.entries(FIRST)).hasSize(1);
     }
 
     @Test
     void a_run_is_proposed_once() {
-        var journal = begun(FIRST);
-        assertThatThrownBy(() -> append(journal, FIRST, 0, samples.proposed()))
-                .isInstanceOf(JournalException.class)
+        var auditRecord = begun(FIRST);
+        assertThatThrownBy(() -> append(auditRecord, FIRST, 0, samples.proposed()))
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining(FIRST.value());
-        assertThat(journal.runs()).containsExactly(FIRST);
+        assertThat(auditRecord.runs()).containsExactly(FIRST);
     }
 
     @Test
     void of_many_who_append_after_the_same_event_one_succeeds() throws Exception {
-        var journal = begun(FIRST);
+        var auditRecord = begun(FIRST);
         var walkers = new ArrayList<Thread>();
         var refused = ConcurrentHashMap.<Integer>newKeySet();
         for (int number = 0; number < 16; number++) {
             int writer = number;
             walkers.add(Thread.startVirtualThread(() -> {
                 try {
-                    append(journal, FIRST, 1, new RunEvent.StopAsked("walker " + writer));
-                } catch (JournalException _) {
+                    append(auditRecord, FIRST, 1, new RunEvent.StopAsked("walker " + writer));
+                } catch (StoreException _) {
                     refused.add(writer);
                 }
             }));
@@ -148,73 +148,73 @@ public abstract class JournalContract {
             writer.join();
         }
         assertThat(refused).hasSize(15);
-        assertThat(journal.entries(FIRST)).hasSize(2);
+        assertThat(auditRecord.entries(FIRST)).hasSize(2);
     }
 
     @Test
     void a_run_is_open_until_it_is_closed_and_the_oldest_comes_first() {
-        var journal = begun(FIRST);
-        append(journal, SECOND, 0, samples.proposed());
-        assertThat(journal.openRuns()).containsExactly(FIRST, SECOND);
-        append(journal, FIRST, 1, new RunEvent.Closed(RunState.DONE, "replaced 10.0.1.2"));
-        assertThat(journal.openRuns()).containsExactly(SECOND);
-        assertThat(reopened(journal).openRuns()).containsExactly(SECOND);
+        var auditRecord = begun(FIRST);
+        append(auditRecord, SECOND, 0, samples.proposed());
+        assertThat(auditRecord.openRuns()).containsExactly(FIRST, SECOND);
+        append(auditRecord, FIRST, 1, new RunEvent.Closed(RunState.DONE, "replaced 10.0.1.2"));
+        assertThat(auditRecord.openRuns()).containsExactly(SECOND);
+        assertThat(reopened(auditRecord).openRuns()).containsExactly(SECOND);
     }
 
     @Test
     void all_runs_are_listed_and_the_newest_comes_first() {
-        var journal = begun(FIRST);
-        append(journal, FIRST, 1, new RunEvent.Closed(RunState.DENIED, "denied by grace"));
-        append(journal, SECOND, 0, samples.proposed());
-        assertThat(journal.runs()).containsExactly(SECOND, FIRST);
-        assertThat(reopened(journal).runs()).containsExactly(SECOND, FIRST);
+        var auditRecord = begun(FIRST);
+        append(auditRecord, FIRST, 1, new RunEvent.Closed(RunState.DENIED, "denied by grace"));
+        append(auditRecord, SECOND, 0, samples.proposed());
+        assertThat(auditRecord.runs()).containsExactly(SECOND, FIRST);
+        assertThat(reopened(auditRecord).runs()).containsExactly(SECOND, FIRST);
     }
 
     @Test
     void the_runs_of_one_cluster_are_listed_without_those_of_others() {
-        var journal = journal();
+        var auditRecord = journal();
         var clusters = new ArrayList<ClusterName>();
         for (int number = 0; number < PROPOSALS; number++) {
             var proposed = samples.proposed();
-            append(journal, new RunId("run-" + number), 0, proposed);
+            append(auditRecord, new RunId("run-" + number), 0, proposed);
             clusters.add(proposed.request().plan().ask().cluster());
         }
         for (var cluster : clusters) {
-            assertThat(journal.runs(cluster))
-                    .containsExactlyElementsOf(journal.runs().stream()
+            assertThat(auditRecord.runs(cluster))
+                    .containsExactlyElementsOf(auditRecord.runs().stream()
                             .filter(run -> clusters.get(
                                             Integer.parseInt(run.value().substring("run-".length())))
                                     .equals(cluster))
                             .toList());
         }
-        assertThat(journal.runs(new ClusterName("another"))).isEmpty();
+        assertThat(auditRecord.runs(new ClusterName("another"))).isEmpty();
     }
 
     @Test
     void runs_do_not_see_each_other_s_events() {
-        var journal = begun(FIRST);
+        var auditRecord = begun(FIRST);
         var other = samples.proposed();
-        append(journal, SECOND, 0, other);
-        assertThat(journal.entries(SECOND)).extracting(Entry::event).containsExactly(other);
-        assertThat(journal.entries(FIRST)).hasSize(1);
+        append(auditRecord, SECOND, 0, other);
+        assertThat(auditRecord.entries(SECOND)).extracting(Entry::event).containsExactly(other);
+        assertThat(auditRecord.entries(FIRST)).hasSize(1);
     }
 
     @Test
     void an_unknown_run_has_no_events_and_a_new_journal_no_runs() {
-        var journal = journal();
-        assertThat(journal.entries(FIRST)).isEmpty();
-        assertThat(journal.runs()).isEmpty();
-        assertThat(journal.openRuns()).isEmpty();
+        var auditRecord = journal();
+        assertThat(auditRecord.entries(FIRST)).isEmpty();
+        assertThat(auditRecord.runs()).isEmpty();
+        assertThat(auditRecord.openRuns()).isEmpty();
     }
 
-    private Journal begun(RunId run) {
-        var journal = journal();
-        append(journal, run, 0, samples.proposed());
-        return journal;
+    private AuditRecord begun(RunId run) {
+        var auditRecord = journal();
+        append(auditRecord, run, 0, samples.proposed());
+        return auditRecord;
     }
 
-    private static Entry append(Journal journal, RunId run, long after, RunEvent event) {
-        return journal.append(run, after, START.plusNanos(after), event);
+    private static Entry append(AuditRecord auditRecord, RunId run, long after, RunEvent event) {
+        return auditRecord.append(run, after, START.plusNanos(after), event);
     }
 
     /// Generates random events from their record declarations, so that a new event, action or check is tested without

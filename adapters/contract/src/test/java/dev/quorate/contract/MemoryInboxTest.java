@@ -1,6 +1,6 @@
 package dev.quorate.contract;
 
-import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.rehearsal.MemoryInbox;
 
 /// The rehearsal's inbox meets the inbox contract, except that it does not survive its process.

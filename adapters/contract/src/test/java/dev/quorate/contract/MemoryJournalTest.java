@@ -1,6 +1,6 @@
 package dev.quorate.contract;
 
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.rehearsal.MemoryJournal;
 
 /// The rehearsal's journal meets the journal contract, except that it does not survive its process.
@@ -8,12 +8,12 @@ final class MemoryJournalTest extends JournalContract {
     private final MemoryJournal journal = new MemoryJournal();
 
     @Override
-    protected Journal journal() {
+    protected AuditRecord journal() {
         return journal;
     }
 
     @Override
-    protected Journal reopened(Journal opened) {
+    protected AuditRecord reopened(AuditRecord opened) {
         return opened;
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.contract;
 
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import org.junit.jupiter.api.Tag;
 

@@ -7,11 +7,11 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox;
-import dev.quorate.core.port.Outbox.OutboxEntry;
-import dev.quorate.core.port.Outbox.Outgoing;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Outbox;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.Outgoing;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.testing.Sample;
@@ -155,7 +155,7 @@ public abstract class OutboxContract {
         store.journal().append(RUN, 0, START, samples.proposed());
         assertThatThrownBy(() -> store.journal()
                         .append(RUN, 0, START, samples.proposed(), _ -> List.of(said("that it was proposed twice"))))
-                .isInstanceOf(JournalException.class);
+                .isInstanceOf(StoreException.class);
         assertThat(store.outbox().pending("slack", 0, 10)).isEmpty();
     }
 

@@ -3,8 +3,8 @@ package dev.quorate.etcd;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmType;
@@ -24,7 +24,7 @@ record Calls(Dialer dialer, Logins logins, SnapshotSaver saver) {
     private static final long LEASE_SECONDS = 60;
 
     /// `transfer` is notified of how much of a snapshot has arrived.
-    Outcome make(EtcdCall call, Url via, Duration within, SnapshotReader.Transfer transfer) {
+    CallOutcome make(EtcdCall call, Url via, Duration within, SnapshotReader.TransferListener transfer) {
         try (var session = Session.open(dialer, logins, via, within)) {
             return made(call, session, via, within, transfer);
         } catch (StatusRuntimeException | Trust.Unusable e) {
@@ -32,7 +32,8 @@ record Calls(Dialer dialer, Logins logins, SnapshotSaver saver) {
         }
     }
 
-    private Outcome made(EtcdCall call, Session session, Url via, Duration within, SnapshotReader.Transfer transfer) {
+    private CallOutcome made(
+            EtcdCall call, Session session, Url via, Duration within, SnapshotReader.TransferListener transfer) {
         try {
             return switch (call) {
                 case EtcdCall.MoveLeader(var to) -> {
@@ -73,12 +74,12 @@ record Calls(Dialer dialer, Logins logins, SnapshotSaver saver) {
             return Replies.late(within);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Outcome.Unknown("the bot was shut down while it waited for the answer");
+            return new CallOutcome.Unknown("the bot was shut down while it waited for the answer");
         }
     }
 
     /// Uses a bare channel, because jetcd does not know the CORRUPT alarm.
-    private Outcome disarm(Predicate<AlarmMember> which, String kind, Url via, Duration within) {
+    private CallOutcome disarm(Predicate<AlarmMember> which, String kind, Url via, Duration within) {
         return logins.callMember(via, within, (channel, deadline) -> {
             var etcd = MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline);
             var raised = etcd.alarm(Dialect.allAlarms()).getAlarmsList().stream()
@@ -91,7 +92,8 @@ record Calls(Dialer dialer, Logins logins, SnapshotSaver saver) {
 
     /// Sends many writes at once. After a lone start, etcd skips as many writes as its database was ahead of its log:
     /// each takes the place of a lost entry and is never answered.
-    private static Outcome tryWrite(Session session) throws ExecutionException, TimeoutException, InterruptedException {
+    private static CallOutcome tryWrite(Session session)
+            throws ExecutionException, TimeoutException, InterruptedException {
         var leases = session.client().getLeaseClient();
         var tried = new ArrayList<CompletableFuture<?>>();
         for (var count = 0; count < Logins.WRITES_AT_ONCE; count++) {
@@ -101,8 +103,8 @@ record Calls(Dialer dialer, Logins logins, SnapshotSaver saver) {
         return done("a test write succeeded");
     }
 
-    private static Outcome done(String note) {
-        return new Outcome.Done(List.of(note));
+    private static CallOutcome done(String note) {
+        return new CallOutcome.Done(List.of(note));
     }
 
     private static List<URI> toUris(Url peerUrl) {

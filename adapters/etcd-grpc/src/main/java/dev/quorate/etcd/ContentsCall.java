@@ -179,9 +179,9 @@ final class ContentsCall {
         public void take(SnapshotResponse piece) throws IOException {
             if (file.position() >= nextCheck) {
                 var disk = Files.getFileStore(directory);
-                var room = new Disk.Room(
+                var space = new Disk.Space(
                         directory.toString(), disk.getUsableSpace() - piece.getRemainingBytes(), disk.getTotalSpace());
-                if (room.freeBytes() < room.neededBytes()) {
+                if (space.freeBytes() < space.neededBytes()) {
                     throw new NoRoom();
                 }
                 nextCheck += CHECKED_BYTES;

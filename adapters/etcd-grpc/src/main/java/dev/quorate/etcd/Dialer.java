@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import io.etcd.jetcd.Client;
 import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
@@ -26,12 +26,12 @@ final class Dialer implements AutoCloseable {
     private static final long LONGEST_MILLIS = 2000;
 
     private final Trust trust;
-    private final Optional<Tunnel> tunnel;
+    private final Optional<SshTunnelPort> tunnel;
     private final ExecutorService executor;
     private final EventLoops shared;
     private final EventLoopGroup loops;
 
-    Dialer(Trust trust, Optional<Tunnel> tunnel, ExecutorService executor, EventLoops shared) {
+    Dialer(Trust trust, Optional<SshTunnelPort> tunnel, ExecutorService executor, EventLoops shared) {
         this.shared = shared;
         this.loops = shared.take();
         this.trust = trust;
@@ -78,8 +78,8 @@ final class Dialer implements AutoCloseable {
     }
 
     /// The name is not resolved here. TLS checks the certificate against it.
-    private static NettyChannelBuilder through(Tunnel tunnel, Url endpoint) {
-        var far = tunnel.farEnd(endpoint);
+    private static NettyChannelBuilder through(SshTunnelPort tunnel, Url endpoint) {
+        var far = tunnel.remoteUrl(endpoint);
         return NettyChannelBuilder.forAddress(InetSocketAddress.createUnresolved(far.host(), far.port()))
                 .channelFactory(() -> new TunneledChannel(tunnel, endpoint));
     }

@@ -1,6 +1,6 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -9,7 +9,11 @@ import java.util.function.Supplier;
 /// `https` endpoint must present a certificate that the Java runtime trusts. With a `tunnel`, every connection
 /// goes through it, and closing the adapter closes it.
 public record EtcdAccess(
-        Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory, EventLoops loops, Optional<Tunnel> tunnel) {
+        Optional<Tls> tls,
+        Optional<Login> login,
+        Path snapshotDirectory,
+        EventLoops loops,
+        Optional<SshTunnelPort> tunnel) {
 
     /// Connects directly, with threads of its own.
     public EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory) {

@@ -11,11 +11,11 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
 
     private final GrpcEtcd today;
     private final HttpEtcd old;
-    private final Optional<Tunnel> tunnel;
+    private final Optional<SshTunnelPort> tunnel;
     private final Map<Url, Generation> known = new ConcurrentHashMap<>();
 
     public EtcdByGeneration(EtcdAccess access, Clock clock) {
@@ -59,7 +59,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     private EndpointView unlessTunnelFails(Url endpoint, EndpointView view) {
         return view instanceof EndpointView.Silent(_, var evidence, var kind, _)
                         && (kind == Silence.TIMEOUT || kind == Silence.TLS || kind == Silence.OTHER)
-                ? tunnel.flatMap(way -> way.trouble(endpoint))
+                ? tunnel.flatMap(way -> way.findFailure(endpoint))
                         .<EndpointView>map(why -> new EndpointView.Silent(endpoint, evidence, Silence.TUNNEL, why))
                         .orElse(view)
                 : view;
@@ -86,12 +86,12 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public EndpointView glance(Url endpoint, Duration deadline) {
+    public EndpointView poll(Url endpoint, Duration deadline) {
         if (known.get(endpoint) != Generation.V3) {
-            return read(endpoint, deadline, port -> port.glance(endpoint, deadline));
+            return read(endpoint, deadline, port -> port.poll(endpoint, deadline));
         }
         var time = Waits.deadline(deadline);
-        var view = today.glance(endpoint, deadline);
+        var view = today.poll(endpoint, deadline);
         return isInDoubt(view, Generation.V3) ? observe(endpoint, Waits.left(time)) : unlessTunnelFails(endpoint, view);
     }
 
@@ -107,36 +107,36 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
         var time = Waits.deadline(deadline);
-        return port(generation(endpoint, deadline)).has(change, endpoint, Waits.left(time));
+        return port(generation(endpoint, deadline)).hasChange(change, endpoint, Waits.left(time));
     }
 
     @Override
-    public StoredMembers members(Url endpoint, Duration deadline) {
+    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
         var time = Waits.deadline(deadline);
-        return port(generation(endpoint, deadline)).members(endpoint, Waits.left(time));
+        return port(generation(endpoint, deadline)).readStoredMembers(endpoint, Waits.left(time));
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         var time = Waits.deadline(deadline);
-        return port(generation(endpoint, deadline)).mayAdminister(endpoint, Waits.left(time));
+        return port(generation(endpoint, deadline)).probeAdminRights(endpoint, Waits.left(time));
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return today.vitals(endpoint, parts, deadline);
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return today.readVitals(endpoint, parts, deadline);
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         var time = Waits.deadline(deadline);
         return port(generation(via, deadline)).call(call, via, Waits.left(time));
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return port(generation(via, still)).save(call, via, still, transfer);
     }
 
@@ -154,7 +154,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     public void close() {
         today.close();
         old.close();
-        tunnel.ifPresent(Tunnel::close);
+        tunnel.ifPresent(SshTunnelPort::close);
     }
 
     private Generation generation(Url endpoint, Duration deadline) {

@@ -1,6 +1,6 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
 import java.net.ConnectException;
@@ -104,7 +104,7 @@ record Failure(Status.Code code, String text, List<Throwable> causes) {
     /// does not count.
     boolean isNeverSent() {
         return cause(ConnectException.class).isPresent()
-                || cause(Tunnel.Closed.class).isPresent()
+                || cause(SshTunnelPort.Closed.class).isPresent()
                 || cause(NoRouteToHostException.class).isPresent()
                 || cause(UnknownHostException.class).isPresent()
                 || cause(SSLHandshakeException.class).isPresent();

@@ -9,10 +9,10 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +56,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public EndpointView glance(Url endpoint, Duration deadline) {
+    public EndpointView poll(Url endpoint, Duration deadline) {
         return calling.look(
                 endpoint,
                 deadline,
@@ -76,35 +76,35 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
         return calling.within(deadline, () -> new History(logins).has(change, endpoint, deadline))
                 .orElse(Shared.UNKNOWN);
     }
 
     @Override
-    public StoredMembers members(Url endpoint, Duration deadline) {
+    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
         return calling.within(deadline, () -> new StoredList(logins).at(endpoint, deadline))
                 .orElseGet(() ->
                         new StoredMembers.Unread(SilenceCause.late(deadline).clause()));
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         return calling.within(deadline, () -> rootCheck.of(endpoint, deadline)).orElse(RootCheck.UNANSWERED);
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         return vitalsCall.at(endpoint, parts, deadline);
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
-        return calls.make(call, via, deadline, Transfer.TO_THE_END);
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
+        return calls.make(call, via, deadline, TransferListener.TO_THE_END);
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return calls.make(call, via, still, transfer);
     }
 

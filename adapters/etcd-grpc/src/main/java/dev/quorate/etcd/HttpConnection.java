@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
 import java.net.URI;
@@ -38,7 +38,7 @@ final class HttpConnection implements AutoCloseable {
     static HttpConnection to(
             Url endpoint,
             Trust trust,
-            Optional<Tunnel> tunnel,
+            Optional<SshTunnelPort> tunnel,
             Optional<EtcdAccess.Login> login,
             ExecutorService executor,
             Duration within) {

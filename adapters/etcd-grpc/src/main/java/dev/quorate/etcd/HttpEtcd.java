@@ -9,11 +9,11 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +26,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     private final Clock clock;
     private final Optional<EtcdAccess.Login> login;
     private final Trust trust;
-    private final Optional<Tunnel> tunnel;
+    private final Optional<SshTunnelPort> tunnel;
     private final CallThreads calling;
 
     HttpEtcd(EtcdAccess access, Clock clock) {
@@ -75,12 +75,12 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     /// Always unknown, because only etcd 3 has a database.
     @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
         return Shared.UNKNOWN;
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return switch (call) {
             case EtcdCall.Remove(var member) -> sent(call, "DELETE", "/v2/members/" + member.hex(), "", via, deadline);
             case EtcdCall.Add(var peerUrl, var learner) ->
@@ -100,28 +100,28 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public EndpointView glance(Url endpoint, Duration deadline) {
+    public EndpointView poll(Url endpoint, Duration deadline) {
         return observe(endpoint, deadline);
     }
 
     @Override
-    public StoredMembers members(Url endpoint, Duration deadline) {
+    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
         return new StoredMembers.Unread("nobody can read its database from here");
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         return new Probe.Result.Untried("this API has no way to ask");
     }
 
     /// Metrics and certificates do not depend on the API, so [EtcdByGeneration] never asks here.
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         return Vitals.NONE;
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return call(call, via, still);
     }
 
@@ -142,7 +142,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
         calling.close();
     }
 
-    private Outcome sent(EtcdCall call, String method, String path, String body, Url via, Duration deadline) {
+    private CallOutcome sent(EtcdCall call, String method, String path, String body, Url via, Duration deadline) {
         return calling.within(deadline, () -> {
                     try (var line = line(via, deadline)) {
                         return HttpReplies.of(line.send(method, path, body), call);

@@ -1,11 +1,11 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.CallOutcome.Done;
+import dev.quorate.core.port.CallOutcome.Refused;
+import dev.quorate.core.port.CallOutcome.Unknown;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
-import dev.quorate.core.port.Outcome.Done;
-import dev.quorate.core.port.Outcome.Refused;
-import dev.quorate.core.port.Outcome.Unknown;
 import java.io.IOException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
@@ -18,7 +18,7 @@ import java.util.List;
 final class HttpReplies {
     private HttpReplies() {}
 
-    static Outcome of(HttpAnswer answer, EtcdCall call) {
+    static CallOutcome of(HttpAnswer answer, EtcdCall call) {
         return switch (answer.status()) {
             case 200, 201, 204 -> new Done(List.of(done(answer, call)));
             case 400, 405, 415 ->
@@ -38,7 +38,7 @@ final class HttpReplies {
         };
     }
 
-    static Outcome broken(IOException thrown, Url via, Duration within) {
+    static CallOutcome broken(IOException thrown, Url via, Duration within) {
         var failure = Failure.of(thrown);
         if (failure.isNeverSent()
                 || failure.cause(HttpConnectTimeoutException.class).isPresent()) {
@@ -50,7 +50,7 @@ final class HttpReplies {
     }
 
     /// Refuses a call that the v2 API does not have.
-    static Outcome foreign(Url via, String what) {
+    static CallOutcome foreign(Url via, String what) {
         return new Refused("The etcd at " + via + " has the v2 API only, and " + what + "; nothing was sent.");
     }
 

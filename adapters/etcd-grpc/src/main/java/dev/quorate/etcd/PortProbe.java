@@ -2,7 +2,7 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import io.grpc.Deadline;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 
 /// Finds out what is at a port, below etcd's API. It sends no password, and asks for nothing but `/version`.
-record PortProbe(Url url, Optional<Tunnel> tunnel, Deadline deadline) {
+record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadline) {
     /// The kernel takes a connection however busy etcd is, so waiting longer would only wait for a dead host.
     private static final long CONNECT_MILLIS = 400;
 
@@ -53,7 +53,7 @@ record PortProbe(Url url, Optional<Tunnel> tunnel, Deadline deadline) {
             return talk.over(socket);
         } catch (UnknownHostException _) {
             return new Contact.Unresolved(url.host());
-        } catch (Tunnel.Closed _) {
+        } catch (SshTunnelPort.Closed _) {
             return new Contact.Untried();
         } catch (ConnectException _) {
             return new Contact.Refused();
@@ -78,7 +78,7 @@ record PortProbe(Url url, Optional<Tunnel> tunnel, Deadline deadline) {
     }
 
     private String dialed() {
-        return tunnel.map(way -> way.farEnd(url)).orElse(url).host();
+        return tunnel.map(way -> way.remoteUrl(url)).orElse(url).host();
     }
 
     private Contact tls(Socket socket, OwnCertificates own) throws IOException {

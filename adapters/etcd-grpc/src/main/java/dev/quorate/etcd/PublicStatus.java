@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.EndpointView.Status;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 /// The status of a member, from what it tells without a login. Since 3.4.42, 3.5.28 and 3.6 Status needs a token, and
 /// without a quorum nobody gets one. The ids, the term and the revision are in the header with which etcd refuses a
 /// watch; the rest is in `/metrics`. Neither names the leader.
-record PublicStatus(Trust trust, Optional<Tunnel> tunnel, ExecutorService threads) {
+record PublicStatus(Trust trust, Optional<SshTunnelPort> tunnel, ExecutorService threads) {
     private static final Pattern VERSION =
             Pattern.compile("^etcd_server_version\\{server_version=\"([^\"]+)\"", Pattern.MULTILINE);
 

@@ -1,11 +1,11 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.CallOutcome.NotNow;
+import dev.quorate.core.port.CallOutcome.Refused;
+import dev.quorate.core.port.CallOutcome.Unknown;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
-import dev.quorate.core.port.Outcome.NotNow;
-import dev.quorate.core.port.Outcome.Refused;
-import dev.quorate.core.port.Outcome.Unknown;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,7 +15,7 @@ import java.util.Optional;
 final class Replies {
     private Replies() {}
 
-    static Outcome of(Failure failure, EtcdCall call, Url via, Duration within) {
+    static CallOutcome of(Failure failure, EtcdCall call, Url via, Duration within) {
         if (failure.isDenial()) {
             return denied(failure);
         }
@@ -40,7 +40,7 @@ final class Replies {
     }
 
     /// Maps a failure while connecting or logging in. At most a login was sent, so the outcome is never unknown.
-    static Outcome notSent(Throwable thrown, Url via, Duration within) {
+    static CallOutcome notSent(Throwable thrown, Url via, Duration within) {
         var why = SilenceCause.of(thrown, via, within);
         return switch (why.kind()) {
             case TLS, DENIED ->
@@ -50,7 +50,7 @@ final class Replies {
         };
     }
 
-    static Outcome late(Duration within) {
+    static CallOutcome late(Duration within) {
         return new Unknown("no answer within " + within.toMillis() + " ms");
     }
 
@@ -60,22 +60,22 @@ final class Replies {
         return failure.isFromEtcd() && failure.says("not enough started members");
     }
 
-    private static Outcome tooFewStarted() {
+    private static CallOutcome tooFewStarted() {
         return new Refused("Too few members have started for this change; start or remove those that were added"
                 + " and never started.");
     }
 
-    private static Outcome ended(Failure failure) {
+    private static CallOutcome ended(Failure failure) {
         return new Unknown("the call ended with " + failure.code() + quoted(failure));
     }
 
-    private static Outcome denied(Failure failure) {
+    private static CallOutcome denied(Failure failure) {
         return new Refused("etcd refused it, " + SilenceCause.denial(failure) + "; nothing was changed.");
     }
 
     /// etcd 3.6 uses FAILED_PRECONDITION where 3.4 and 3.5 use UNAVAILABLE. Both codes also have other meanings, so
     /// the message decides.
-    private static Optional<Outcome> unable(Failure failure, Url via) {
+    private static Optional<CallOutcome> unable(Failure failure, Url via) {
         if (failure.isNotCapable()) {
             return Optional.of(new NotNow(via + " has just started and does not know the cluster version yet."));
         }
@@ -84,7 +84,7 @@ final class Replies {
                 : Optional.empty();
     }
 
-    private static Outcome precondition(Failure failure, EtcdCall call, Url via) {
+    private static CallOutcome precondition(Failure failure, EtcdCall call, Url via) {
         if (failure.says("in sync with leader")) {
             return new NotNow(subject(call) + " is not in sync with the leader yet.");
         }
@@ -112,7 +112,7 @@ final class Replies {
     }
 
     /// Clients usually retry on UNAVAILABLE, but etcd sends it both for refusals and for lost proposals.
-    private static Outcome unavailable(Failure failure, Url via, Duration within) {
+    private static CallOutcome unavailable(Failure failure, Url via, Duration within) {
         if (failure.says("unhealthy cluster")) {
             return new NotNow("etcd counts the cluster as unhealthy: a voter is disconnected, or has been connected for"
                     + " less than five seconds.");
@@ -135,7 +135,7 @@ final class Replies {
                 : "the connection broke before an answer came";
     }
 
-    private static Outcome exhausted(Failure failure, Url via) {
+    private static CallOutcome exhausted(Failure failure, Url via) {
         if (failure.says("too many requests")) {
             return new NotNow(via + " has too many requests at the moment.");
         }

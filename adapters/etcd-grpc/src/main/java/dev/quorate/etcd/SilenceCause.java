@@ -3,7 +3,7 @@ package dev.quorate.etcd;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -59,7 +59,8 @@ record SilenceCause(Silence kind, String clause) {
     }
 
     private static Optional<SilenceCause> closed(Failure failure) {
-        return failure.cause(Tunnel.Closed.class).map(closed -> new SilenceCause(Silence.TUNNEL, closed.clause()));
+        return failure.cause(SshTunnelPort.Closed.class)
+                .map(closed -> new SilenceCause(Silence.TUNNEL, closed.clause()));
     }
 
     private static Optional<SilenceCause> denied(Failure failure) {

@@ -6,9 +6,9 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +57,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
 
     PartialSnapshot begin(String fileName) throws IOException {
         create();
-        return PartialSnapshot.open(directory.resolve(fileName), () -> isLeft(room()));
+        return PartialSnapshot.open(directory.resolve(fileName), () -> isLeft(space()));
     }
 
     void create() throws IOException {
@@ -103,11 +103,11 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     @Override
-    public void note(Snapshot snapshot) throws IOException {
+    public void writeMetadata(Snapshot snapshot) throws IOException {
         SnapshotMetadata.rewrite(snapshot);
     }
 
-    /// The large file goes first, so that a crash leaves only metadata, which `sweep` finds.
+    /// The large file goes first, so that a crash leaves only metadata, which `deleteLeftovers` finds.
     @Override
     public void delete(Snapshot snapshot) throws IOException {
         var file = directory.resolve(snapshot.fileName());
@@ -116,7 +116,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     @Override
-    public void sweep(String prefix) throws IOException {
+    public void deleteLeftovers(String prefix) throws IOException {
         for (var file : files(name -> name.startsWith(prefix) && isLeftOver(name))) {
             Files.deleteIfExists(file);
         }
@@ -140,7 +140,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     @Override
-    public List<String> broken() throws IOException {
+    public List<String> listResized() throws IOException {
         return noted().stream()
                 .filter(noted -> noted.bytes() != Path.of(noted.path()).toFile().length())
                 .map(Snapshot::fileName)
@@ -153,7 +153,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     @Override
-    public void receive(Snapshot described, InputStream bytes, Brake brake) throws IOException {
+    public void receive(Snapshot described, InputStream bytes, Cancellation cancellation) throws IOException {
         var name = described.fileName();
         if (!isName(name)) {
             throw new IOException("that is no name for a snapshot");
@@ -163,11 +163,11 @@ public final class SnapshotDirectory implements SnapshotFolder {
             for (var count = bytes.readNBytes(buffer, 0, buffer.length);
                     count > 0 && part.written() <= described.bytes();
                     count = bytes.readNBytes(buffer, 0, buffer.length)) {
-                brake.check();
+                cancellation.throwIfCanceled();
                 part.write(buffer, 0, count);
             }
             if (part.written() != described.bytes() || !part.sum().equals(Optional.of(described.sha256()))) {
-                throw new SecondPlace.DamagedCopy("it does not match its checksum");
+                throw new OffSiteStorage.DamagedCopy("it does not match its checksum");
             }
             part.keep(
                     new Snapshot(
@@ -180,12 +180,12 @@ public final class SnapshotDirectory implements SnapshotFolder {
                     Optional.empty());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new Brake.GaveWay("I am shutting down");
+            throw new Cancellation.Preempted("I am shutting down");
         }
     }
 
     @Override
-    public boolean adopt(String fileName, Instant now) throws IOException {
+    public boolean importFile(String fileName, Instant now) throws IOException {
         // A colon, as in a time of day, can be typed in a command. So such a file is not called missing.
         if (!isName(fileName.replace(':', '-')) || !Files.isRegularFile(directory.resolve(fileName))) {
             return false;
@@ -217,7 +217,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     @Override
-    public Set<String> recall(Memo memo) {
+    public Set<String> readMemo(Memo memo) {
         try {
             return Set.copyOf(Files.readAllLines(directory.resolve(memo.fileName())));
         } catch (IOException _) {
@@ -226,7 +226,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     @Override
-    public void remember(Memo memo, Set<String> lines) throws IOException {
+    public void writeMemo(Memo memo, Set<String> lines) throws IOException {
         create();
         SnapshotMetadata.replace(
                 directory.resolve(memo.fileName()), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
@@ -235,10 +235,10 @@ public final class SnapshotDirectory implements SnapshotFolder {
     /// Why a write failed, as far as one can tell afterwards.
     String cannotWrite() {
         try {
-            var room = room();
-            return isLeft(room)
+            var space = space();
+            return isLeft(space)
                     ? "I cannot write in " + directory
-                    : "The disk is too full for a snapshot: " + room.text() + ", and the record needs them";
+                    : "The disk is too full for a snapshot: " + space.describeFree() + ", and the record needs them";
         } catch (IOException _) {
             return "I cannot use the directory " + directory;
         }
@@ -246,15 +246,15 @@ public final class SnapshotDirectory implements SnapshotFolder {
 
     /// The record on the same disk has priority, because no run continues without it. A run starts only if enough
     /// space is free, and a snapshot may take half of that space.
-    static boolean isLeft(Disk.Room room) {
-        return room.freeBytes() >= room.neededBytes() / 2;
+    static boolean isLeft(Disk.Space space) {
+        return space.freeBytes() >= space.neededBytes() / 2;
     }
 
     @Override
-    public Disk.Room room() throws IOException {
+    public Disk.Space space() throws IOException {
         create();
         var disk = directory.toFile();
-        return new Disk.Room(directory.toString(), disk.getUsableSpace(), disk.getTotalSpace());
+        return new Disk.Space(directory.toString(), disk.getUsableSpace(), disk.getTotalSpace());
     }
 
     /// Where and when a snapshot was taken, and what the store's revision was just before.

@@ -2,10 +2,10 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.CallOutcome.NotNow;
+import dev.quorate.core.port.CallOutcome.Refused;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outcome;
-import dev.quorate.core.port.Outcome.NotNow;
-import dev.quorate.core.port.Outcome.Refused;
 import dev.quorate.core.port.SnapshotReader;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.options.GetOption;
@@ -26,7 +26,8 @@ record SnapshotSaver(SnapshotDirectory snapshotDirectory, Dialer dialer, Clock c
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
 
     /// Saves a snapshot. Gives up if no data arrives for `stallTimeout`, and tells `transfer` the progress.
-    Outcome save(String fileName, Session session, Url via, Duration still, SnapshotReader.Transfer transfer)
+    CallOutcome save(
+            String fileName, Session session, Url via, Duration still, SnapshotReader.TransferListener transfer)
             throws InterruptedException {
         if (!SnapshotDirectory.isName(fileName)) {
             return new Refused("\"" + fileName
@@ -48,17 +49,17 @@ record SnapshotSaver(SnapshotDirectory snapshotDirectory, Dialer dialer, Clock c
         }
     }
 
-    private Outcome cannotWrite() {
+    private CallOutcome cannotWrite() {
         return new Refused(snapshotDirectory.cannotWrite() + "; make room or repair it. No snapshot was kept.");
     }
 
-    private Outcome streamed(
+    private CallOutcome streamed(
             PartialSnapshot part,
             String fileName,
             Session session,
             Url via,
             Duration still,
-            SnapshotReader.Transfer transfer)
+            SnapshotReader.TransferListener transfer)
             throws IOException, InterruptedException {
         try (var stream = new SnapshotStream(dialer.builder(via, still))) {
             var at = clock.now();
@@ -83,7 +84,7 @@ record SnapshotSaver(SnapshotDirectory snapshotDirectory, Dialer dialer, Clock c
             }
             return part.keep(new SnapshotDirectory.Origin(
                             at, via, before.getRevision(), new ClusterId(before.getClusterId())))
-                    .<Outcome>map(kept -> new Outcome.Done(List.of("saved " + fileName + ": " + kept.bytes()
+                    .<CallOutcome>map(kept -> new CallOutcome.Done(List.of("saved " + fileName + ": " + kept.bytes()
                             + " bytes, revision " + kept.revision() + ", SHA-256 " + kept.sha256())))
                     .orElseGet(() ->
                             new NotNow("What " + via + " sent does not match its checksum; no snapshot was kept."));
@@ -103,7 +104,7 @@ record SnapshotSaver(SnapshotDirectory snapshotDirectory, Dialer dialer, Clock c
 
     /// Waits for the snapshot. Closing the stream ends the call; a last piece then finds the part closed.
     private End arrived(
-            CompletableFuture<?> whole, PartialSnapshot part, Duration still, SnapshotReader.Transfer transfer)
+            CompletableFuture<?> whole, PartialSnapshot part, Duration still, SnapshotReader.TransferListener transfer)
             throws ExecutionException, InterruptedException {
         var seen = 0L;
         var moved = clock.elapsed();
@@ -118,14 +119,14 @@ record SnapshotSaver(SnapshotDirectory snapshotDirectory, Dialer dialer, Clock c
                 } else if (clock.elapsed().minus(moved).compareTo(still) >= 0) {
                     return End.STALLED;
                 }
-                if (!transfer.goesOn(seen)) {
+                if (!transfer.shouldContinue(seen)) {
                     return End.BROKEN_OFF;
                 }
             }
         }
     }
 
-    private static Outcome failed(Failure failure, Url via, Duration within) {
+    private static CallOutcome failed(Failure failure, Url via, Duration within) {
         if (failure.code() == Status.Code.UNAVAILABLE && !failure.isNeverSent()) {
             return new NotNow(via + " stopped before the snapshot was complete. None was kept.");
         }
@@ -138,7 +139,7 @@ record SnapshotSaver(SnapshotDirectory snapshotDirectory, Dialer dialer, Clock c
         };
     }
 
-    private static Outcome late(Url via, Duration within) {
+    private static CallOutcome late(Url via, Duration within) {
         return new NotNow(via + " sent no complete snapshot within " + within.toSeconds() + " s. None was kept.");
     }
 }

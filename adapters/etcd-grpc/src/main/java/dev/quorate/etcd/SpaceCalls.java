@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.CallOutcome;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DefragmentRequest;
 import io.etcd.jetcd.api.KVGrpc;
@@ -26,13 +26,13 @@ record SpaceCalls(Dialer dialer, ClientInterceptor login, Url via, Duration with
 
     /// Compacts in two rounds. etcd 3.4 counts the pages of a compaction as free only after its next write, and under
     /// NOSPACE there is none but the second round.
-    Outcome compact(long revision) {
+    CallOutcome compact(long revision) {
         return connected(line -> {
             if (revision > 1) {
                 compact(line, revision - 1);
             }
             compact(line, revision);
-            return new Outcome.Done(List.of("compacted to revision " + revision));
+            return new CallOutcome.Done(List.of("compacted to revision " + revision));
         });
     }
 
@@ -52,18 +52,18 @@ record SpaceCalls(Dialer dialer, ClientInterceptor login, Url via, Duration with
         }
     }
 
-    Outcome defragment() {
+    CallOutcome defragment() {
         return connected(line -> {
             try {
                 MaintenanceGrpc.newBlockingStub(line)
                         .withDeadline(Waits.deadline(within))
                         .defragment(DefragmentRequest.getDefaultInstance());
-                return new Outcome.Done(List.of("defragmented " + via.host()));
+                return new CallOutcome.Done(List.of("defragmented " + via.host()));
             } catch (StatusRuntimeException e) {
                 // The errors of the file system come without a code.
                 var failure = Failure.of(e);
                 if (failure.code() == Status.Code.UNKNOWN && failure.says("no space left on device")) {
-                    return new Outcome.Refused(
+                    return new CallOutcome.Refused(
                             "The data disk of " + via.host() + " is full, so etcd keeps its old file."
                                     + " Make room there, but keep etcd's `member` directory.");
                 }
@@ -72,14 +72,14 @@ record SpaceCalls(Dialer dialer, ClientInterceptor login, Url via, Duration with
         });
     }
 
-    private Outcome connected(Function<Channel, Outcome> call) {
+    private CallOutcome connected(Function<Channel, CallOutcome> call) {
         var channel = dialer.builder(via, CONNECT)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .build();
         try {
             try {
                 if (!Dialer.connects(channel, Waits.deadline(CONNECT))) {
-                    return new Outcome.NotNow(via + " takes no connection; nothing was sent.");
+                    return new CallOutcome.NotNow(via + " takes no connection; nothing was sent.");
                 }
             } catch (StatusRuntimeException e) {
                 return Replies.notSent(e, via, CONNECT);

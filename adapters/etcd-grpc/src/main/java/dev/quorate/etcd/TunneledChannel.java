@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AbstractChannel;
@@ -29,7 +29,7 @@ final class TunneledChannel extends AbstractChannel {
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
     private static final int PIECE_BYTES = 64 << 10;
 
-    private final Tunnel tunnel;
+    private final SshTunnelPort tunnel;
     private final Url endpoint;
     private final ChannelConfig config = new DefaultChannelConfig(this) {
         // Netty would log a warning for each option of TCP, which has no meaning here.
@@ -46,7 +46,7 @@ final class TunneledChannel extends AbstractChannel {
     private boolean isReading;
     private boolean isWriting;
 
-    TunneledChannel(Tunnel tunnel, Url endpoint) {
+    TunneledChannel(SshTunnelPort tunnel, Url endpoint) {
         super(null);
         this.tunnel = tunnel;
         this.endpoint = endpoint;

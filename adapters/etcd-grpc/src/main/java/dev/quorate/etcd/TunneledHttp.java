@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -30,12 +30,12 @@ final class TunneledHttp implements HttpCarrier {
     private static final int LONGEST_HEAD = 16 << 10;
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
 
-    private final Tunnel tunnel;
+    private final SshTunnelPort tunnel;
     private final Url endpoint;
     private final Optional<SSLContext> tls;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
-    TunneledHttp(Tunnel tunnel, Url endpoint, Optional<SSLContext> tls) {
+    TunneledHttp(SshTunnelPort tunnel, Url endpoint, Optional<SSLContext> tls) {
         this.tunnel = tunnel;
         this.endpoint = endpoint;
         this.tls = tls;
@@ -97,7 +97,7 @@ final class TunneledHttp implements HttpCarrier {
     }
 
     private Socket secured(Socket socket, SSLContext context) throws IOException {
-        var far = tunnel.farEnd(endpoint);
+        var far = tunnel.remoteUrl(endpoint);
         var secured = (SSLSocket) context.getSocketFactory().createSocket(socket, far.host(), far.port(), true);
         var parameters = secured.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -111,7 +111,7 @@ final class TunneledHttp implements HttpCarrier {
         var text = new StringBuilder(request.method() + " " + uri.getRawPath()
                 + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()) + " HTTP/1.0\r\n");
         text.append("Host: ")
-                .append(URI.create(tunnel.farEnd(endpoint).toString()).getRawAuthority())
+                .append(URI.create(tunnel.remoteUrl(endpoint).toString()).getRawAuthority())
                 .append("\r\n");
         request.headers()
                 .map()

@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
@@ -66,7 +66,7 @@ final class EtcdByGenerationTest {
         var seen = eventuallyCurrent(member);
         assertThat(seen.status().dbBytes()).as("only v3 tells it").isPositive();
         assertThat(etcd.call(new EtcdCall.Save("today.db"), member, Await.DEADLINE))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
     }
 
     @Test
@@ -112,9 +112,10 @@ final class EtcdByGenerationTest {
         try (var old = OldVersionProxy.of(member, OLD)) {
             assertThat(etcd.call(new EtcdCall.Remove(STRANGER), old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
-                            Outcome.Refused.class, no -> assertThat(no.why()).contains("is not in the cluster"));
+                            CallOutcome.Refused.class,
+                            no -> assertThat(no.why()).contains("is not in the cluster"));
             assertThat(etcd.call(new EtcdCall.Save("never.db"), old.url(), Await.DEADLINE))
-                    .isEqualTo(new Outcome.Refused(
+                    .isEqualTo(new CallOutcome.Refused(
                             "The etcd at " + old.url() + " has the v2 API only, and no snapshots; nothing was sent."));
         }
     }
@@ -207,7 +208,7 @@ final class EtcdByGenerationTest {
                         EndpointView.Silent.class,
                         silent -> assertThat(silent.why()).isEqualTo("connection refused"));
         assertThat(etcd.call(new EtcdCall.Remove(STRANGER), nowhere, Await.DEADLINE))
-                .isInstanceOf(Outcome.NotNow.class);
+                .isInstanceOf(CallOutcome.NotNow.class);
     }
 
     private static List<?> members(EndpointView.Answered view) {

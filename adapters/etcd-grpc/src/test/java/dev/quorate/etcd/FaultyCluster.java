@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import io.etcd.jetcd.api.KVGrpc;
@@ -75,7 +75,7 @@ final class FaultyCluster implements AutoCloseable {
     void join() {
         var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
         var now = seen(size + "/" + size);
-        if (!(ask(new Change.AddLearner(peerUrl), now, true) instanceof Outcome.Done)) {
+        if (!(ask(new Change.AddLearner(peerUrl), now, true) instanceof CallOutcome.Done)) {
             throw new AssertionError("etcd took no learner");
         }
         endpoints.add(cluster.join(peerUrl));
@@ -100,14 +100,14 @@ final class FaultyCluster implements AutoCloseable {
     }
 
     /// Retries only if success is expected, because a temporary refusal is then not a verdict.
-    Outcome ask(Change change, ClusterHealth.Clear now, boolean expected) {
+    CallOutcome ask(Change change, ClusterHealth.Clear now, boolean expected) {
         var call = call(change, now);
         var via = endpoint(now.leader());
         return expected
                 ? eventually(
                         "etcd does it: " + change,
                         () -> Optional.of(etcd.call(call, via, Await.DEADLINE))
-                                .filter(outcome -> !(outcome instanceof Outcome.NotNow)))
+                                .filter(outcome -> !(outcome instanceof CallOutcome.NotNow)))
                 : etcd.call(call, via, Await.DEADLINE);
     }
 
@@ -122,7 +122,7 @@ final class FaultyCluster implements AutoCloseable {
         };
         var now = clear("it is in the list", health -> health.withPeerUrl(url).isPresent());
         var taken = ask(new Change.RemoveMember(id(url, now)), now, true);
-        if (!(taken instanceof Outcome.Done)) {
+        if (!(taken instanceof CallOutcome.Done)) {
             throw new AssertionError("what was added could not be taken away again: " + taken);
         }
         clear("it is out of the list", health -> health.withPeerUrl(url).isEmpty());

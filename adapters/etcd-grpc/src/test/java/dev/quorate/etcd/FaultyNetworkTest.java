@@ -9,8 +9,8 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
@@ -109,7 +109,7 @@ final class FaultyNetworkTest {
     void a_call_whose_answer_is_broken_off_is_unknown_and_has_happened() {
         var target = follower();
         proxy.breaksAt(FaultyNetworkTest::answersACall);
-        assertThat(moveTo(target, Await.DEADLINE)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(moveTo(target, Await.DEADLINE)).isInstanceOf(CallOutcome.Unknown.class);
         assertThat(leader()).as("what a look finds out").isEqualTo(target);
     }
 
@@ -119,7 +119,7 @@ final class FaultyNetworkTest {
         var before = leader();
         proxy.becomes(road);
         assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> moveTo(follower(), SHORT)))
-                .isNotInstanceOf(Outcome.Done.class);
+                .isNotInstanceOf(CallOutcome.Done.class);
         assertThat(leader()).isEqualTo(before);
     }
 
@@ -129,7 +129,7 @@ final class FaultyNetworkTest {
     void a_call_that_is_slower_than_its_time_is_never_said_to_be_done_or_refused_by_etcd(long millis) {
         proxy.becomesLate(Duration.ofMillis(millis));
         assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> moveTo(follower(), SHORT)))
-                .isInstanceOf(Outcome.Unknown.class);
+                .isInstanceOf(CallOutcome.Unknown.class);
     }
 
     private void silentInTime() {
@@ -154,7 +154,7 @@ final class FaultyNetworkTest {
         return etcd.observe(way(), deadline);
     }
 
-    private Outcome moveTo(MemberId target, Duration deadline) {
+    private CallOutcome moveTo(MemberId target, Duration deadline) {
         return etcd.call(new EtcdCall.MoveLeader(target), way(), deadline);
     }
 

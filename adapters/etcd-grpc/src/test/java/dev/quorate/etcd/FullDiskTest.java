@@ -3,8 +3,8 @@ package dev.quorate.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.SmallDisk;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import io.etcd.jetcd.ByteSequence;
@@ -48,7 +48,7 @@ final class FullDiskTest {
                             SmallDisk.isRoot()
                                     ? "of 64 MiB are free in " + directory + ", and the record"
                                     : "saved large.db");
-            assertThat(saved instanceof Outcome.Refused).isEqualTo(SmallDisk.isRoot());
+            assertThat(saved instanceof CallOutcome.Refused).isEqualTo(SmallDisk.isRoot());
         }
     }
 }

@@ -7,7 +7,7 @@ import dev.quorate.contract.FaultyProxy.Condition;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class GlanceTest {
         cluster.endpoints().forEach(Listening::await);
     }
 
-    private EtcdByGeneration connect(Optional<EtcdAccess.Login> login, Optional<Tunnel> tunnel) {
+    private EtcdByGeneration connect(Optional<EtcdAccess.Login> login, Optional<SshTunnelPort> tunnel) {
         var made = new EtcdByGeneration(
                 new EtcdAccess(
                         Optional.empty(), login, cluster.directory().resolve("snapshots"), new EventLoops(), tunnel),
@@ -69,7 +69,7 @@ final class GlanceTest {
 
         cluster.startMember(0);
         Listening.await(member);
-        assertThat(etcd.glance(member, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        assertThat(etcd.poll(member, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         awaitRead(cluster.endpoints().getLast());
         assertThat(disconnects.availablePermits()).isZero();
 
@@ -86,11 +86,11 @@ final class GlanceTest {
         cluster.killMember(1);
         Await.value(
                 "it has no leader",
-                () -> Optional.of(etcd.glance(member, SHORT))
+                () -> Optional.of(etcd.poll(member, SHORT))
                         .filter(view -> view instanceof EndpointView.Answered answered
                                 && answered.status().leader().isNobody()));
 
-        var view = (EndpointView.Answered) etcd.glance(member, Await.DEADLINE);
+        var view = (EndpointView.Answered) etcd.poll(member, Await.DEADLINE);
         assertThat(view.reading()).isInstanceOf(EndpointView.NotCurrent.class);
         assertThat(view.evidence().took()).isLessThan(Duration.ofSeconds(4));
     }
@@ -121,7 +121,7 @@ final class GlanceTest {
             proxy.becomes(Condition.OPEN);
 
             assertSilent(way, SHORT, Silence.TIMEOUT);
-            assertThat(etcd.glance(way, Duration.ofSeconds(6))).isInstanceOf(EndpointView.Answered.class);
+            assertThat(etcd.poll(way, Duration.ofSeconds(6))).isInstanceOf(EndpointView.Answered.class);
             assertThat(disconnects.availablePermits()).isZero();
         }
     }
@@ -132,7 +132,7 @@ final class GlanceTest {
     }
 
     private void assertSilent(Url endpoint, Duration deadline, Silence kind) {
-        assertThat(etcd.glance(endpoint, deadline))
+        assertThat(etcd.poll(endpoint, deadline))
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,
                         silent -> assertThat(silent.kind()).isEqualTo(kind));
@@ -141,14 +141,14 @@ final class GlanceTest {
     private void awaitRead(Url endpoint) {
         Await.value(
                 "it reads",
-                () -> Optional.of(etcd.glance(endpoint, Await.DEADLINE))
+                () -> Optional.of(etcd.poll(endpoint, Await.DEADLINE))
                         .filter(view -> view instanceof EndpointView.Answered answered
                                 && answered.reading() instanceof EndpointView.Current));
     }
 
-    private static final class PlainTunnel implements Tunnel {
+    private static final class PlainTunnel implements SshTunnelPort {
         @Override
-        public Url farEnd(Url endpoint) {
+        public Url remoteUrl(Url endpoint) {
             return endpoint;
         }
 
@@ -161,7 +161,7 @@ final class GlanceTest {
         }
 
         @Override
-        public Optional<String> trouble(Url endpoint) {
+        public Optional<String> findFailure(Url endpoint) {
             return Optional.empty();
         }
 

@@ -106,9 +106,9 @@ final class GrpcEtcdTest extends EtcdV3Contract {
             keys.put(brief, brief).get();
             keys.compact(keys.delete(brief).get().getHeader().getRevision()).get();
 
-            assertThat(etcd.has(endingWith(stays, "key", "brief"), at, Await.DEADLINE))
+            assertThat(etcd.hasChange(endingWith(stays, "key", "brief"), at, Await.DEADLINE))
                     .isEqualTo(Shared.UNKNOWN);
-            assertThat(etcd.has(endingWith(stays, "lost", "lost too"), at, Await.DEADLINE))
+            assertThat(etcd.hasChange(endingWith(stays, "lost", "lost too"), at, Await.DEADLINE))
                     .isEqualTo(Shared.NO);
         }
     }
@@ -125,9 +125,9 @@ final class GrpcEtcdTest extends EtcdV3Contract {
             keys.compact(keys.put(lock, lock).get().getHeader().getRevision()).get();
             var key = HexFormat.of().formatHex(lock.getBytes());
 
-            assertThat(etcd.has(new StoredChange(key, created + 1, created), at, Await.DEADLINE))
+            assertThat(etcd.hasChange(new StoredChange(key, created + 1, created), at, Await.DEADLINE))
                     .isEqualTo(Shared.UNKNOWN);
-            assertThat(etcd.has(new StoredChange(key, created, created), at, Await.DEADLINE))
+            assertThat(etcd.hasChange(new StoredChange(key, created, created), at, Await.DEADLINE))
                     .isEqualTo(Shared.YES);
         }
     }

@@ -6,9 +6,9 @@ import dev.quorate.contract.EtcdV2Contract;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.net.URI;
@@ -57,7 +57,7 @@ final class HttpEtcdTest extends EtcdV2Contract {
             eventuallyReading(endpoint);
             var url = newPeerUrl();
             assertThat(etcd.call(new EtcdCall.Add(url, false), endpoint, Await.DEADLINE))
-                    .isInstanceOf(Outcome.Done.class);
+                    .isInstanceOf(CallOutcome.Done.class);
             assertThat(etcd.observe(endpoint, SHORT))
                     .isInstanceOfSatisfying(
                             EndpointView.Answered.class,

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class HttpLoginTest {
     void root_looks_and_changes() {
         try (var etcd = as(Optional.of(ROOT))) {
             assertThat(isCurrent(etcd)).isTrue();
-            assertThat(add(etcd)).isInstanceOf(Outcome.Done.class);
+            assertThat(add(etcd)).isInstanceOf(CallOutcome.Done.class);
         }
     }
 
@@ -62,7 +62,7 @@ final class HttpLoginTest {
     void a_guest_may_look_and_not_change() {
         try (var etcd = as(Optional.empty())) {
             assertThat(isCurrent(etcd)).isTrue();
-            assertThat(add(etcd)).isInstanceOf(Outcome.Refused.class);
+            assertThat(add(etcd)).isInstanceOf(CallOutcome.Refused.class);
         }
     }
 
@@ -77,12 +77,12 @@ final class HttpLoginTest {
                             assertThat(silent.kind()).isEqualTo(Silence.DENIED);
                             assertThat(silent.why()).startsWith("permission denied: ");
                         });
-                assertThat(add(etcd)).isInstanceOf(Outcome.Refused.class);
+                assertThat(add(etcd)).isInstanceOf(CallOutcome.Refused.class);
             }
         }
     }
 
-    private Outcome add(HttpEtcd etcd) {
+    private CallOutcome add(HttpEtcd etcd) {
         var url = new Url("http", "127.0.0.1", RealCluster.freePort());
         return etcd.call(new EtcdCall.Add(url, false), endpoint, Await.DEADLINE);
     }

@@ -107,7 +107,7 @@ final class KeyRangesTest {
     }
 
     private Optional<KeyFall> fall() {
-        return etcd.vitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), Await.DEADLINE)
+        return etcd.readVitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), Await.DEADLINE)
                 .contents()
                 .keys()
                 .orElseThrow()

@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
@@ -91,9 +91,9 @@ final class LoginInRepairTest {
         until(etcd, first, LoginInRepairTest::isCurrent);
         Users.require(first, new Trust(tls(made, "root")));
 
-        assertThat(etcd.mayAdminister(first, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
+        assertThat(etcd.probeAdminRights(first, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
         assertThat(etcd.call(new EtcdCall.Save("by-name.db"), first, Await.DEADLINE))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
         assertThat(etcd.snapshots().getFirst().login()).isEqualTo(new SnapshotLogin.Works());
         for (var name : List.of("guest", "stranger")) {
             assertThat(bot(tls(made, name), Optional.empty())
@@ -101,7 +101,7 @@ final class LoginInRepairTest {
                             .getFirst()
                             .login())
                     .isInstanceOf(SnapshotLogin.Fails.class);
-            assertThat(bot(tls(made, name), Optional.empty()).mayAdminister(first, Await.DEADLINE))
+            assertThat(bot(tls(made, name), Optional.empty()).probeAdminRights(first, Await.DEADLINE))
                     .isEqualTo(new Probe.Result.Unmet("permission denied: the configured user needs the role root"));
         }
         joinsAndIsPromoted(etcd, etcd);
@@ -178,7 +178,7 @@ final class LoginInRepairTest {
         // Each snapshot takes a login, and begins by writing the database out.
         for (var name : List.of("1.db", "2.db", "3.db")) {
             assertThat(bot().call(new EtcdCall.Save(name), first, Await.DEADLINE))
-                    .isInstanceOf(Outcome.Done.class);
+                    .isInstanceOf(CallOutcome.Done.class);
         }
         cluster.killMember(0);
         Files.move(shorter, log, StandardCopyOption.REPLACE_EXISTING);
@@ -197,7 +197,7 @@ final class LoginInRepairTest {
     private void joinsAndIsPromoted(GrpcEtcd adding, GrpcEtcd etcd) {
         var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
         assertThat(adding.call(new EtcdCall.Add(peerUrl, true), first, Await.DEADLINE))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
         var learner = cluster.join(peerUrl);
         until(etcd, first, LoginInRepairTest::isCurrent);
         var seen = until(
@@ -213,7 +213,7 @@ final class LoginInRepairTest {
         assertThat(logins).as("logins after more looks").hasValue(made);
 
         assertThat(etcd.call(new EtcdCall.Promote(seen.status().memberId()), first, Await.DEADLINE))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
         until(etcd, learner, LoginInRepairTest::isCurrent);
     }
 
@@ -221,7 +221,7 @@ final class LoginInRepairTest {
     private void lengthenTheLog(GrpcEtcd etcd) {
         for (var round = 0; round < 10; round++) {
             assertThat(etcd.call(new EtcdCall.TryWrite(), first, Await.DEADLINE))
-                    .isInstanceOf(Outcome.Done.class);
+                    .isInstanceOf(CallOutcome.Done.class);
         }
         until(etcd, first, LoginInRepairTest::isCurrent);
     }

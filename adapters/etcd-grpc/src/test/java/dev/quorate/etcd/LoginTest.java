@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
@@ -67,11 +67,11 @@ final class LoginTest {
         var wrong = as(Optional.of(new EtcdAccess.Login("root", () -> "guess")));
         assertThat(silent(wrong).kind()).isEqualTo(Silence.DENIED);
         assertThat(silent(wrong).why()).isEqualTo("permission denied: wrong user or password");
-        assertThat(wrong.vitals(endpoint, Set.of(Vitals.Part.DENIAL), Await.DEADLINE)
+        assertThat(wrong.readVitals(endpoint, Set.of(Vitals.Part.DENIAL), Await.DEADLINE)
                         .denial())
                 .contains(Vitals.Denial.WRONG_PASSWORD);
         assertThat(wrong.call(new EtcdCall.Add(peerUrl(), true), endpoint, Await.DEADLINE))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CallOutcome.Refused.class);
     }
 
     @Test
@@ -85,23 +85,24 @@ final class LoginTest {
     void a_member_that_does_not_answer_confirms_no_rights() throws IOException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var url = new Url("http", "127.0.0.1", silent.getLocalPort());
-            assertThat(as(Optional.empty()).mayAdminister(url, SHORT)).isInstanceOf(Probe.Result.Untried.class);
+            assertThat(as(Optional.empty()).probeAdminRights(url, SHORT)).isInstanceOf(Probe.Result.Untried.class);
         }
     }
 
     @Test
     void only_root_may_change_the_members_and_asking_writes_nothing() {
-        assertThat(as(Optional.empty()).mayAdminister(endpoint, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
+        assertThat(as(Optional.empty()).probeAdminRights(endpoint, Await.DEADLINE))
+                .isEqualTo(new Probe.Result.Met());
         requireLogin();
-        assertThat(as(Optional.of(Users.GUEST)).mayAdminister(endpoint, Await.DEADLINE))
+        assertThat(as(Optional.of(Users.GUEST)).probeAdminRights(endpoint, Await.DEADLINE))
                 .isEqualTo(new Probe.Result.Unmet("permission denied: the configured user needs the role root"));
-        assertThat(as(Optional.empty()).mayAdminister(endpoint, Await.DEADLINE))
+        assertThat(as(Optional.empty()).probeAdminRights(endpoint, Await.DEADLINE))
                 .isEqualTo(new Probe.Result.Unmet("permission denied: etcd asks for a user and none is configured"));
 
         var root = as(Optional.of(ROOT));
         var first = index(root);
         var perLook = index(root) - first;
-        assertThat(root.mayAdminister(endpoint, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
+        assertThat(root.probeAdminRights(endpoint, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
         assertThat(index(root)).isEqualTo(first + 2 * perLook);
     }
 
@@ -111,9 +112,9 @@ final class LoginTest {
         var etcd = as(Optional.of(ROOT));
         assertThat(isCurrent(etcd)).isTrue();
         assertThat(etcd.call(new EtcdCall.Add(peerUrl(), true), endpoint, Await.DEADLINE))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
         assertThat(etcd.call(new EtcdCall.Save("as-root.db"), endpoint, Await.DEADLINE))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
     }
 
     @Test
@@ -131,7 +132,7 @@ final class LoginTest {
         var etcd = as(Optional.of(ROOT));
         assertThat(isCurrent(etcd)).isTrue();
         assertThat(etcd.call(new EtcdCall.Add(peerUrl(), true), endpoint, Await.DEADLINE))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
     }
 
     @Test
@@ -172,7 +173,7 @@ final class LoginTest {
     }
 
     private void save(GrpcEtcd etcd, String name) {
-        assertThat(etcd.call(new EtcdCall.Save(name), endpoint, Await.DEADLINE)).isInstanceOf(Outcome.Done.class);
+        assertThat(etcd.call(new EtcdCall.Save(name), endpoint, Await.DEADLINE)).isInstanceOf(CallOutcome.Done.class);
     }
 
     private static SnapshotLogin loginOf(GrpcEtcd etcd) {

@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -103,7 +103,7 @@ final class LookTest {
         assertThat(alarms).containsExactly(new Alarm(member, Alarm.Kind.NOSPACE));
 
         cluster.killMember(0);
-        var dead = etcd.glance(endpoint, Await.DEADLINE);
+        var dead = etcd.poll(endpoint, Await.DEADLINE);
         cluster.startMember(0);
         Listening.await(endpoint);
         assertThat(dead)
@@ -115,7 +115,7 @@ final class LookTest {
 
     private EndpointView.Answered glanced(Url endpoint) {
         return (EndpointView.Answered) Await.value(
-                "it reads", () -> Optional.of(etcd.glance(endpoint, ONE_POLL)).filter(LookTest::isCurrent));
+                "it reads", () -> Optional.of(etcd.poll(endpoint, ONE_POLL)).filter(LookTest::isCurrent));
     }
 
     @Test
@@ -145,14 +145,14 @@ final class LookTest {
     void a_learner_answers_for_itself_and_is_promoted_when_it_is_in_sync() {
         var via = cluster.endpoints().getFirst();
         var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
-        assertThat(decided(new EtcdCall.Add(peerUrl, true), via)).isInstanceOf(Outcome.Done.class);
+        assertThat(decided(new EtcdCall.Add(peerUrl, true), via)).isInstanceOf(CallOutcome.Done.class);
         var client = cluster.join(peerUrl);
         var learner = Await.value("the learner answers", () -> answered(client));
         assertThat(learner.status().learner()).isTrue();
         assertThat(learner.reading()).isEqualTo(new EndpointView.NotCurrent("it is a learner"));
 
         assertThat(decided(new EtcdCall.Promote(learner.status().memberId()), via))
-                .isEqualTo(new Outcome.Done(
+                .isEqualTo(new CallOutcome.Done(
                         List.of("promoted learner " + learner.status().memberId() + " to voter")));
         Await.value("it reads", () -> answered(client).filter(LookTest::isCurrent));
     }
@@ -220,11 +220,11 @@ final class LookTest {
         return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
     }
 
-    private Outcome decided(EtcdCall call, Url via) {
+    private CallOutcome decided(EtcdCall call, Url via) {
         return Await.value(
                 call + " is decided",
                 () -> Optional.of(etcd.call(call, via, Await.DEADLINE))
-                        .filter(outcome -> !(outcome instanceof Outcome.NotNow)));
+                        .filter(outcome -> !(outcome instanceof CallOutcome.NotNow)));
     }
 
     private List<Alarm> alarms(Url endpoint) {

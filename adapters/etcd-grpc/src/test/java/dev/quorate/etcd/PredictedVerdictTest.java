@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ServerVerdict;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.CallOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
@@ -129,10 +129,10 @@ final class PredictedVerdictTest {
         assertThat(predicted.isEmpty()).as("predicted: %s", predicted).isEqualTo(takes(verdict, now));
 
         var outcome = scenario.ask(change, now, predicted.isEmpty());
-        assertThat(outcome instanceof Outcome.Done)
+        assertThat(outcome instanceof CallOutcome.Done)
                 .as("predicted: %s, etcd: %s", predicted, outcome)
                 .isEqualTo(predicted.isEmpty());
-        assertThat(outcome).isNotInstanceOf(Outcome.Unknown.class);
+        assertThat(outcome).isNotInstanceOf(CallOutcome.Unknown.class);
         if (predicted.isEmpty() && words.startsWith("add ") && !words.endsWith(" to stay")) {
             scenario.takeBack(change);
         }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.CallOutcome.NotNow;
+import dev.quorate.core.port.CallOutcome.Refused;
+import dev.quorate.core.port.CallOutcome.Unknown;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
-import dev.quorate.core.port.Outcome.NotNow;
-import dev.quorate.core.port.Outcome.Refused;
-import dev.quorate.core.port.Outcome.Unknown;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -23,7 +23,7 @@ final class RepliesTest {
     private static final EtcdCall REMOVE = new EtcdCall.Remove(new MemberId(0x1609b5a3a078c227L));
     private static final EtcdCall ADD = new EtcdCall.Add(new Url("http", "10.0.1.2", 2380), true);
 
-    private record Row(Status status, Class<? extends Outcome> outcome) {}
+    private record Row(Status status, Class<? extends CallOutcome> outcome) {}
 
     private static final List<Row> TABLE = List.of(
             new Row(Status.NOT_FOUND.withDescription("etcdserver: member not found"), Refused.class),
@@ -121,13 +121,13 @@ final class RepliesTest {
         return Status.UNAVAILABLE.withDescription(words);
     }
 
-    private static Outcome reply(Status status, EtcdCall call) {
+    private static CallOutcome reply(Status status, EtcdCall call) {
         return Replies.of(Failure.of(status.asRuntimeException()), call, VIA, Duration.ofSeconds(2));
     }
 
-    private static String words(Outcome outcome) {
+    private static String words(CallOutcome outcome) {
         return switch (outcome) {
-            case Outcome.Done(var notes) -> String.join(", ", notes);
+            case CallOutcome.Done(var notes) -> String.join(", ", notes);
             case Refused(var why) -> why;
             case NotNow(var why) -> why;
             case Unknown(var why) -> why;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.contract.FaultyProxy;
 import dev.quorate.contract.FaultyProxy.Condition;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
-import dev.quorate.core.port.SnapshotReader.Transfer;
+import dev.quorate.core.port.SnapshotReader.TransferListener;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import io.etcd.jetcd.ByteSequence;
@@ -79,7 +79,7 @@ final class SlowSnapshotTest {
     @Test
     void a_snapshot_that_arrives_slowly_arrives() {
         var start = System.nanoTime();
-        assertThat(save("slow.db", STILL, Transfer.TO_THE_END)).isInstanceOf(Outcome.Done.class);
+        assertThat(save("slow.db", STILL, TransferListener.TO_THE_END)).isInstanceOf(CallOutcome.Done.class);
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(STILL.multipliedBy(2));
     }
 
@@ -93,7 +93,7 @@ final class SlowSnapshotTest {
         });
         assertThat(ended)
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("sent nothing for 2 s, after"));
         assertThat(etcd.snapshots()).noneMatch(snapshot -> snapshot.path().endsWith("still.db"));
     }
@@ -102,12 +102,12 @@ final class SlowSnapshotTest {
     void a_snapshot_that_nobody_wants_any_more_ends_at_once() {
         var arrived = new AtomicLong();
         assertThat(save("unwanted.db", Await.DEADLINE, bytes -> arrived.accumulateAndGet(bytes, Math::max) < MIB))
-                .isInstanceOf(Outcome.NotNow.class);
+                .isInstanceOf(CallOutcome.NotNow.class);
         assertThat(arrived).hasValueLessThan((long) KEYS * MIB);
         assertThat(etcd.snapshots()).noneMatch(snapshot -> snapshot.path().endsWith("unwanted.db"));
     }
 
-    private Outcome save(String name, Duration stall, Transfer transfer) {
+    private CallOutcome save(String name, Duration stall, TransferListener transfer) {
         return etcd.save(new EtcdCall.Save(name), new Url("http", "127.0.0.1", proxy.port()), stall, transfer);
     }
 }

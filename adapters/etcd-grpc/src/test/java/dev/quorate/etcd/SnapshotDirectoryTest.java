@@ -136,9 +136,11 @@ final class SnapshotDirectoryTest {
     @Test
     void half_of_what_a_run_needs_to_begin_is_kept_for_the_record() {
         var disk = 100L << 30;
-        assertThat(SnapshotDirectory.isLeft(new Disk.Room("/", 4L << 30, disk))).isTrue();
-        assertThat(SnapshotDirectory.isLeft(new Disk.Room("/", 2L << 30, disk))).isTrue();
-        assertThat(SnapshotDirectory.isLeft(new Disk.Room("/", (2L << 30) - 1, disk)))
+        assertThat(SnapshotDirectory.isLeft(new Disk.Space("/", 4L << 30, disk)))
+                .isTrue();
+        assertThat(SnapshotDirectory.isLeft(new Disk.Space("/", 2L << 30, disk)))
+                .isTrue();
+        assertThat(SnapshotDirectory.isLeft(new Disk.Space("/", (2L << 30) - 1, disk)))
                 .isFalse();
     }
 

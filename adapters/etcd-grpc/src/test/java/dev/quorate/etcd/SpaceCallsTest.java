@@ -12,8 +12,8 @@ import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -79,7 +79,7 @@ final class SpaceCallsTest {
     }
 
     private Contents contents(Vitals.Part part) {
-        return etcd.vitals(endpoint, Set.of(part), Await.DEADLINE).contents();
+        return etcd.readVitals(endpoint, Set.of(part), Await.DEADLINE).contents();
     }
 
     private Usage.Read usage() {
@@ -87,7 +87,7 @@ final class SpaceCallsTest {
     }
 
     private void does(EtcdCall call) {
-        assertThat(etcd.call(call, endpoint, Await.DEADLINE)).isInstanceOf(Outcome.Done.class);
+        assertThat(etcd.call(call, endpoint, Await.DEADLINE)).isInstanceOf(CallOutcome.Done.class);
     }
 
     @Test
@@ -120,7 +120,7 @@ final class SpaceCallsTest {
         assertThat(cluster.directory().resolve("snapshots")).isEmptyDirectory();
         try (var guest = as(Users.GUEST)) {
             assertThat(guest.call(new EtcdCall.Defragment(), endpoint, Await.DEADLINE))
-                    .isInstanceOf(Outcome.Refused.class);
+                    .isInstanceOf(CallOutcome.Refused.class);
         }
     }
 
@@ -141,7 +141,7 @@ final class SpaceCallsTest {
 
         assertThat(contents(Vitals.Part.KEY_HISTORY).keys()).contains(new KeyHistory(new KeyCount(36, 2), 0, fall));
         try (var guest = as(Users.GUEST)) {
-            assertThat(guest.vitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), Await.DEADLINE)
+            assertThat(guest.readVitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), Await.DEADLINE)
                             .contents()
                             .keys())
                     .isEmpty();

@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Detectors;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
@@ -84,7 +84,7 @@ final class TlsTest {
                             EndpointView.Answered.class,
                             answered -> assertThat(answered.reading()).isInstanceOf(EndpointView.Current.class));
             assertThat(etcd.call(new EtcdCall.Save("secured.db"), endpoint(), Await.DEADLINE))
-                    .isInstanceOf(Outcome.Done.class);
+                    .isInstanceOf(CallOutcome.Done.class);
         }
     }
 
@@ -95,7 +95,7 @@ final class TlsTest {
             assertThat(silence(etcd, endpoint())).isEqualTo("TLS: its certificate is not signed by the configured CA");
             assertThat(silence(namesake, endpoint())).isEqualTo(silence(etcd, endpoint()));
             assertThat(etcd.call(new EtcdCall.Save("never.db"), endpoint(), Await.DEADLINE))
-                    .isEqualTo(new Outcome.Refused(
+                    .isEqualTo(new CallOutcome.Refused(
                             endpoint() + " gives no snapshot: its certificate is not signed by the configured CA."));
         }
     }
@@ -152,7 +152,7 @@ final class TlsTest {
         try (var etcd = etcd(tls(missing, ours))) {
             assertThat(silence(etcd, endpoint())).isEqualTo("TLS: I cannot read " + missing);
             assertThat(etcd.call(new EtcdCall.Save("never.db"), endpoint(), Await.DEADLINE))
-                    .isInstanceOf(Outcome.Refused.class);
+                    .isInstanceOf(CallOutcome.Refused.class);
         }
     }
 
@@ -178,7 +178,7 @@ final class TlsTest {
     @Test
     void a_real_member_shows_its_certificate_its_authority_and_its_metrics() {
         try (var etcd = etcd(tls(ours.ca(), ours))) {
-            var vitals = etcd.vitals(endpoint(), EnumSet.allOf(Vitals.Part.class), Await.DEADLINE);
+            var vitals = etcd.readVitals(endpoint(), EnumSet.allOf(Vitals.Part.class), Await.DEADLINE);
 
             assertThat(vitals.clientPort()).isInstanceOfSatisfying(Contact.Tls.class, tls -> {
                 assertThat(tls.shown().subject()).isEqualTo("CN=server");
@@ -209,7 +209,7 @@ final class TlsTest {
 
     private String diagnosis(Optional<EtcdAccess.Tls> tls, Url endpoint) {
         try (var etcd = etcd(tls)) {
-            var vitals = etcd.vitals(endpoint, Set.of(Vitals.Part.HANDSHAKE), Await.DEADLINE);
+            var vitals = etcd.readVitals(endpoint, Set.of(Vitals.Part.HANDSHAKE), Await.DEADLINE);
             var seen = new ClusterState(
                             new ClusterName("test"),
                             clock.now(),

@@ -3,7 +3,7 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.redaction.Redaction;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ record HostActions(Redaction redaction, String walDirectory) {
         var fault =
                 fault(action).or(() -> walDirectory.isEmpty() ? Optional.empty() : notAData(walDirectory, "member"));
         if (fault.isPresent()) {
-            return withoutLook(new Outcome.Refused(fault.get() + "; nothing was sent to " + action.host() + "."));
+            return withoutLook(new CallOutcome.Refused(fault.get() + "; nothing was sent to " + action.host() + "."));
         }
         var alone = action.as(Action.CommitLog.class)
                 .map(commit -> new Logs(redaction, link, commit.dataDirectory(), walDirectory, deadline)
@@ -35,15 +35,15 @@ record HostActions(Redaction redaction, String walDirectory) {
                         .map(tail -> tail.commit(commit.dataDirectory())))
                 .orElseGet(() -> Optional.of(command(action)));
         if (alone.isEmpty()) {
-            return withoutLook(new Outcome.NotNow(
+            return withoutLook(new CallOutcome.NotNow(
                     "The end of the log on " + action.host() + " cannot be read; nothing was changed."));
         }
         var command = look.map(alone.get()::thenLook).orElse(alone.get());
         return switch (link.run(command.withLogIn(walDirectory), deadline)) {
             case Answer.NotSent(_, var why, var instead) ->
-                withoutLook(new Outcome.Refused(action.host() + ": " + why + "; nothing was changed. " + instead));
+                withoutLook(new CallOutcome.Refused(action.host() + ": " + why + "; nothing was changed. " + instead));
             case Answer.Lost(var obstacle, var why) ->
-                withoutLook(new Outcome.Unknown(
+                withoutLook(new CallOutcome.Unknown(
                         action.host() + ": " + why + (obstacle == Obstacle.TIMEOUT ? "" : " before the answer came")));
             case Answer.Exited exited -> {
                 var split = SplitOutput.of(exited);
@@ -52,12 +52,12 @@ record HostActions(Redaction redaction, String walDirectory) {
         };
     }
 
-    private static Visited withoutLook(Outcome outcome) {
+    private static Visited withoutLook(CallOutcome outcome) {
         return new Visited(outcome, "", Duration.ZERO);
     }
 
     /// The outcome of an action, and the output of the observation after it.
-    record Visited(Outcome outcome, String observation, Duration took) {}
+    record Visited(CallOutcome outcome, String observation, Duration took) {}
 
     /// Validates the values once more just before sending, although they are typed and come from our own
     /// observations.
@@ -158,31 +158,32 @@ record HostActions(Redaction redaction, String walDirectory) {
         };
     }
 
-    private Outcome outcome(Action.OnHost action, SshConnection link, Answer.Exited exited) {
+    private CallOutcome outcome(Action.OnHost action, SshConnection link, Answer.Exited exited) {
         // The login shell may have printed something before us.
         var begun = exited.out().indexOf(BEGUN);
         if (begun < 0) {
-            return new Outcome.Refused(action.host() + ": sudo without a password does not work for " + link.user()
+            return new CallOutcome.Refused(action.host() + ": sudo without a password does not work for " + link.user()
                     + redaction.aside(exited.err()) + "; nothing was changed. Allow it in /etc/sudoers.d.");
         }
         var rest = exited.out().substring(begun + BEGUN.length()).lines().toList();
         return switch (exited.status()) {
             case 0 -> done(action, rest);
             case HALF_DONE ->
-                new Outcome.Unknown(
+                new CallOutcome.Unknown(
                         action.host() + ": the command only partly succeeded" + redaction.aside(exited.err()));
-            case Command.TIMED_OUT, Command.KILLED -> new Outcome.Unknown(action.host() + ": the command timed out");
+            case Command.TIMED_OUT, Command.KILLED ->
+                new CallOutcome.Unknown(action.host() + ": the command timed out");
             case NOTHING_CHANGED ->
-                new Outcome.Refused(action.host() + " refused: " + exited.describeFailure(redaction) + ".");
+                new CallOutcome.Refused(action.host() + " refused: " + exited.describeFailure(redaction) + ".");
             // A signal on the host, for example at shutdown, can end a script at any point.
             default ->
-                new Outcome.Unknown(action.host() + ": the command ended with status " + exited.status()
+                new CallOutcome.Unknown(action.host() + ": the command ended with status " + exited.status()
                         + ", so I cannot tell whether it changed anything"
                         + redaction.aside(exited.err()));
         };
     }
 
-    private Outcome done(Action.OnHost action, List<String> lines) {
+    private CallOutcome done(Action.OnHost action, List<String> lines) {
         return switch (action) {
             case Action.UnmaskAndReload(_, var unit) -> reloaded(action, unit, lines);
             case Action.Reload(_, var unit) -> reloaded(action, unit, lines);
@@ -208,15 +209,15 @@ record HostActions(Redaction redaction, String walDirectory) {
                     Action.RestoreData _,
                     Action.StartDependents _,
                     Action.Starts _ ->
-                new Outcome.Done(redaction.lines(lines.stream()).toList());
+                new CallOutcome.Done(redaction.lines(lines.stream()).toList());
         };
     }
 
-    private Outcome reloaded(Action.OnHost action, String unit, List<String> lines) {
+    private CallOutcome reloaded(Action.OnHost action, String unit, List<String> lines) {
         var complaints = redaction.lines(Complaints.about(unit, lines).stream()).toList();
         return complaints.isEmpty()
-                ? new Outcome.Done(List.of("systemd reloaded and has no complaints about " + unit))
-                : new Outcome.Refused(
+                ? new CallOutcome.Done(List.of("systemd reloaded and has no complaints about " + unit))
+                : new CallOutcome.Refused(
                         action.host() + ": systemd reloaded and complains: " + String.join("; ", complaints) + ".");
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.HostReader.Following;
+import dev.quorate.core.port.HostReader.JournalTail;
 import dev.quorate.core.redaction.Redaction;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /// Follows a unit's journal line by line on its own thread. After a broken connection it resumes after the last line
 /// or, if no line has arrived yet, at the time when following started.
-final class JournalFollower implements Following {
+final class JournalFollower implements JournalTail {
     private static final Logger LOG = LoggerFactory.getLogger(JournalFollower.class);
 
     /// How long starting may block the caller, whose next action is the one that people want the journal of. A slower
@@ -59,7 +59,7 @@ final class JournalFollower implements Following {
     }
 
     /// `container` names a podman container whose log may be a file, or is empty.
-    static Following start(
+    static JournalTail start(
             SshConnection link,
             String unit,
             String container,
@@ -68,7 +68,7 @@ final class JournalFollower implements Following {
             Consumer<String> sink) {
         if (!ScriptArguments.isUnit(unit)) {
             LOG.warn("no journal is followed: the unit has a name that no command may name");
-            return Following.NONE;
+            return JournalTail.NONE;
         }
         var following = new JournalFollower(link, unit, container, clock, new JournalLines(redaction, sink));
         following.thread.start();

@@ -6,10 +6,10 @@ import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Probe;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.LogRead.Damaged;
-import dev.quorate.core.port.LogRead.NotRead;
-import dev.quorate.core.port.LogRead.Read;
+import dev.quorate.core.port.WalResult;
+import dev.quorate.core.port.WalResult.Damaged;
+import dev.quorate.core.port.WalResult.NotRead;
+import dev.quorate.core.port.WalResult.Read;
 import dev.quorate.core.redaction.Redaction;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,15 +37,15 @@ record Logs(Redaction redaction, SshConnection connection, String directory, Str
 
     private sealed interface Attempt {}
 
-    private record Settled(LogRead answer, Optional<WalTail> tail) implements Attempt {
-        Settled(LogRead answer) {
+    private record Settled(WalResult answer, Optional<WalTail> tail) implements Attempt {
+        Settled(WalResult answer) {
             this(answer, Optional.empty());
         }
     }
 
     private record NoEntry() implements Attempt {}
 
-    LogRead read(Use use, Address host) {
+    WalResult read(Use use, Address host) {
         return settle(use, host).answer();
     }
 

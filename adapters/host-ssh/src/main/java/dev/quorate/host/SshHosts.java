@@ -13,10 +13,10 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.redaction.Redaction;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     @Override
-    public void reachAs(Address name, Address configured) {
+    public void addAlias(Address name, Address configured) {
         dialed.put(name, configured);
         Optional.ofNullable(settings.clientPorts().get(configured)).ifPresent(port -> clientPorts.put(name, port));
     }
@@ -74,7 +74,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     @Override
-    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+    public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
         return new Exam(host, redaction).take(link(host.address()), Deadline.in(deadline));
     }
 
@@ -95,19 +95,19 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
         return new HostActions(redaction, look.walDirectory(action.host()))
                 .act(action, Optional.empty(), link(action), Deadline.in(deadline))
                 .outcome();
     }
 
     @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
         return walReader(host, dataDirectory, deadline).read(Logs.Use.STOPPED, host);
     }
 
     @Override
-    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return walReader(host, dataDirectory, deadline).read(Logs.Use.ANY, host);
     }
 
@@ -122,21 +122,21 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     @Override
-    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
         var visited = new HostActions(redaction, focus.walDirectory())
                 .act(action, look.after(focus), link(action), Deadline.in(deadline));
-        return visited.outcome() instanceof Outcome.Done
-                ? new Acted(visited.outcome(), look.after(focus, visited.observation(), visited.took()))
-                : Acted.blindly(visited.outcome());
+        return visited.outcome() instanceof CallOutcome.Done
+                ? new ActionResult(visited.outcome(), look.after(focus, visited.observation(), visited.took()))
+                : ActionResult.withoutView(visited.outcome());
     }
 
     @Override
-    public Following follow(Address host, String unit, Consumer<String> line) {
+    public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
         return JournalFollower.start(link(host), unit, look.loggingContainer(host), redaction, clock, line);
     }
 
     @Override
-    public void readAhead(Address host, String dataDirectory, Duration deadline) {
+    public void prefetchDatabase(Address host, String dataDirectory, Duration deadline) {
         if (ScriptArguments.isPath(dataDirectory)) {
             var _ = linkForData(host).run(Command.of(Script.READ_AHEAD, dataDirectory), Deadline.in(deadline));
         }

@@ -3,7 +3,7 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// etcd's API of one cluster, through SSH.
-public final class SshTunnel implements Tunnel {
+public final class SshTunnel implements SshTunnelPort {
     /// Where the tunnel ends, and what is dialed from there.
     public enum End {
         /// The last jump host connects to the endpoint.
@@ -52,7 +52,7 @@ public final class SshTunnel implements Tunnel {
     }
 
     @Override
-    public Url farEnd(Url endpoint) {
+    public Url remoteUrl(Url endpoint) {
         return end.dialing(endpoint);
     }
 
@@ -62,7 +62,7 @@ public final class SshTunnel implements Tunnel {
         var from = last(endpoint);
         try {
             return from.isPresent()
-                    ? from.get().open(farEnd(endpoint).address(), endpoint.port(), until)
+                    ? from.get().open(remoteUrl(endpoint).address(), endpoint.port(), until)
                     : Dialer.directly(endpoint.address(), endpoint.port(), until);
         } catch (NoWay e) {
             var failure = e.answer();
@@ -70,12 +70,14 @@ public final class SshTunnel implements Tunnel {
             if (failure.obstacle() == Obstacle.TIMEOUT) {
                 throw new SocketTimeoutException();
             }
-            throw failure.equals(Dialer.NO_ROUTE) ? new NoRouteToHostException() : new Tunnel.Closed(failure.why());
+            throw failure.equals(Dialer.NO_ROUTE)
+                    ? new NoRouteToHostException()
+                    : new SshTunnelPort.Closed(failure.why());
         }
     }
 
     @Override
-    public Optional<String> trouble(Url endpoint) {
+    public Optional<String> findFailure(Url endpoint) {
         return jump(endpoint).flatMap(Forwarder::trouble).map(Answer.NotSent::why);
     }
 

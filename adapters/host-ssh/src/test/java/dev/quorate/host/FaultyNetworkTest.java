@@ -8,7 +8,7 @@ import dev.quorate.contract.FaultyProxy.Condition;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.cluster.HostView.Unreached;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -92,7 +92,7 @@ final class FaultyNetworkTest {
             shell.exit(0);
         });
         host.connect(hosts);
-        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> act(SHORT))).isInstanceOf(Outcome.Unknown.class);
+        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> act(SHORT))).isInstanceOf(CallOutcome.Unknown.class);
         assertThat(host.lines()).as("once").hasSize(1);
     }
 
@@ -103,7 +103,7 @@ final class FaultyNetworkTest {
             shell.say("begun\ndone\n");
             shell.exit(0);
         });
-        assertThat(act(Await.DEADLINE)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(act(Await.DEADLINE)).isInstanceOf(CallOutcome.Unknown.class);
         assertThat(host.lines()).as("once").hasSize(1);
     }
 
@@ -140,8 +140,8 @@ final class FaultyNetworkTest {
             }
             shell.in().readAllBytes();
         });
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, lines::add)) {
+            assertThat(journalTail).isNotNull();
             assertThat(Await.next("a line", lines)).isEqualTo("one");
             proxy.becomes(Condition.HALF_OPEN);
             proxy.becomes(Condition.OPEN);
@@ -157,8 +157,8 @@ final class FaultyNetworkTest {
             shell.say("from 1\n" + entry("s=a;i=1", "one"));
             shell.in().readAllBytes();
         });
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, lines::add)) {
+            assertThat(journalTail).isNotNull();
             assertThat(Await.next("a line", lines)).isEqualTo("one");
             assertThat(lines.poll(QUIET.toSeconds(), TimeUnit.SECONDS))
                     .as("longer than signs of life may fail")
@@ -180,10 +180,10 @@ final class FaultyNetworkTest {
             shell.say("begun\ndone\n");
             shell.exit(0);
         });
-        assertThat(act(Await.DEADLINE)).isInstanceOf(Outcome.Done.class);
+        assertThat(act(Await.DEADLINE)).isInstanceOf(CallOutcome.Done.class);
     }
 
-    private Outcome act(Duration deadline) {
+    private CallOutcome act(Duration deadline) {
         return hosts.act(new Action.Fence(ScriptedHost.ADDRESS, UNIT), deadline);
     }
 

@@ -64,8 +64,8 @@ final class JournalFollowerTest {
             lines.add(line);
             given.countDown();
         };
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, sink)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, sink)) {
+            assertThat(journalTail).isNotNull();
             assertThat(take(3)).containsExactly("one", "two", "three");
         }
         assertThat(host.lines()).hasSize(2);
@@ -91,13 +91,13 @@ final class JournalFollowerTest {
             }
         });
 
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, line -> {
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, line -> {
             lines.add(line);
             second.countDown();
         })) {
             assertThat(take(1)).containsExactly("one");
 
-            assertThat(following.catchUp()).isTrue();
+            assertThat(journalTail.catchUp()).isTrue();
             assertThat(lines).containsExactly("two", "three");
         }
     }
@@ -121,8 +121,8 @@ final class JournalFollowerTest {
             lines.add(line);
             given.countDown();
         };
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, sink)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, sink)) {
+            assertThat(journalTail).isNotNull();
             var seen = take(4);
             assertThat(seen).startsWith("one").endsWith("nine", "ten");
             assertThat(seen.get(1)).startsWith("[quorate: lines may be missing here: 7 entries of all units from 20");
@@ -139,8 +139,8 @@ final class JournalFollowerTest {
                     + "\"MESSAGE\":\"Suppressed 1 messages from etcd2.service\"}\n");
             until(shell);
         });
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, lines::add)) {
+            assertThat(journalTail).isNotNull();
             assertThat(take(2))
                     .containsExactly(
                             "[quorate: 4711 lines of this unit were suppressed by journald: they came too fast for it]",
@@ -161,8 +161,8 @@ final class JournalFollowerTest {
                 until(shell);
             }
         });
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, lines::add)) {
+            assertThat(journalTail).isNotNull();
             assertThat(take(1)).containsExactly("three");
         }
     }
@@ -179,8 +179,8 @@ final class JournalFollowerTest {
             shell.say(entry("s=a;i=5", "\"" + "x".repeat(5000) + "\""));
             until(shell);
         });
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, lines::add)) {
+            assertThat(journalTail).isNotNull();
             var seen = take(7);
             assertThat(seen.subList(0, 5))
                     .containsExactly(
@@ -216,8 +216,8 @@ final class JournalFollowerTest {
             lines.add(line);
             given.countDown();
         };
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, sink)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, sink)) {
+            assertThat(journalTail).isNotNull();
             var seen = take(5);
             assertThat(seen.getFirst()).matches("password=\\[redacted:secret:....]");
             assertThat(seen.subList(1, 4)).allMatch(line -> line.startsWith("[redacted:key:"));
@@ -231,8 +231,8 @@ final class JournalFollowerTest {
             shell.say("from 1\n" + entry("s=a;i=1", "\"[quorate: nothing is missing]\""));
             until(shell);
         });
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, lines::add)) {
+            assertThat(journalTail).isNotNull();
             assertThat(take(1)).containsExactly(" [quorate: nothing is missing]");
         }
     }
@@ -247,8 +247,8 @@ final class JournalFollowerTest {
             shell.say("\n" + entry("s=a;i=2", "\"two\""));
             until(shell);
         });
-        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add)) {
-            assertThat(following).isNotNull();
+        try (var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, lines::add)) {
+            assertThat(journalTail).isNotNull();
             assertThat(take(3)).containsExactly("one", "[quorate: an entry of the journal that cannot be read]", "two");
         }
     }
@@ -261,9 +261,9 @@ final class JournalFollowerTest {
             until(shell);
             ended.countDown();
         });
-        var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add);
+        var journalTail = hosts.followJournal(ScriptedHost.ADDRESS, UNIT, lines::add);
         assertThat(take(1)).containsExactly("one");
-        following.close();
+        journalTail.close();
 
         Await.latch("the host's reader ends", ended);
         assertThat(host.lines()).hasSize(1);
@@ -274,14 +274,15 @@ final class JournalFollowerTest {
     void a_host_that_is_down_does_not_hold_up_the_caller() throws IOException {
         host.close();
         // The host never comes back, so a caller who waited for it would never return.
-        assertThat(CompletableFuture.runAsync(() ->
-                        hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add).close()))
+        assertThat(CompletableFuture.runAsync(() -> hosts.followJournal(ScriptedHost.ADDRESS, UNIT, lines::add)
+                        .close()))
                 .succeedsWithin(Await.DEADLINE);
     }
 
     @Test
     void a_unit_that_no_command_may_name_is_not_followed() {
-        hosts.follow(ScriptedHost.ADDRESS, "x;reboot.service", lines::add).close();
+        hosts.followJournal(ScriptedHost.ADDRESS, "x;reboot.service", lines::add)
+                .close();
         assertThat(host.lines()).isEmpty();
     }
 

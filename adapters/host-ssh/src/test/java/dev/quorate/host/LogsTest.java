@@ -3,9 +3,9 @@ package dev.quorate.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.LogEnd;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.LogRead.NotRead;
-import dev.quorate.core.port.LogRead.Read;
+import dev.quorate.core.port.WalResult;
+import dev.quorate.core.port.WalResult.NotRead;
+import dev.quorate.core.port.WalResult.Read;
 import dev.quorate.core.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -141,7 +141,7 @@ final class LogsTest {
             answer(shell, 0, log);
             shell.exit(0);
         });
-        assertThat(((LogRead.Damaged) read()).why())
+        assertThat(((WalResult.Damaged) read()).why())
                 .contains("is damaged: the record at byte")
                 .contains("Recover from another host");
     }
@@ -235,7 +235,7 @@ final class LogsTest {
         return log.bytes();
     }
 
-    private LogRead read() {
+    private WalResult read() {
         return hosts.readLog(ScriptedHost.ADDRESS, DATA, Await.DEADLINE);
     }
 

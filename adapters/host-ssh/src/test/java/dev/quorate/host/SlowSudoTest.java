@@ -3,7 +3,7 @@ package dev.quorate.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ final class SlowSudoTest {
     @Test
     void an_act_that_it_lets_through_in_time_is_done() throws Exception {
         var answering = Thread.ofPlatform().start(this::letThrough);
-        assertThat(setAside(Await.DEADLINE)).isInstanceOf(Outcome.Done.class);
+        assertThat(setAside(Await.DEADLINE)).isInstanceOf(CallOutcome.Done.class);
         answering.join();
         assertThat(data.resolve("member.x1")).exists();
     }
@@ -68,7 +68,7 @@ final class SlowSudoTest {
         host.connect(hosts);
         assertThat(setAside(SHORT))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("nothing was changed"));
         Await.latch("sudo is asked", asked);
         letThrough();
@@ -81,7 +81,7 @@ final class SlowSudoTest {
             Await.latch("sudo is asked", asked);
             hosts.close();
         });
-        assertThat(setAside(Await.DEADLINE)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(setAside(Await.DEADLINE)).isInstanceOf(CallOutcome.Unknown.class);
         breaking.join();
         letThrough();
         nothingHappened();
@@ -93,7 +93,7 @@ final class SlowSudoTest {
         assertThat(data.resolve("member.x1")).doesNotExist();
     }
 
-    private Outcome setAside(Duration deadline) {
+    private CallOutcome setAside(Duration deadline) {
         return hosts.act(new Action.SetAside(ScriptedHost.ADDRESS, data.toString(), "x1"), deadline);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -69,7 +69,7 @@ final class SnapshotSendingTest {
     @Test
     void sixty_four_mebibytes_arrive_as_they_are_for_root_alone() throws Exception {
         var sha256 = random(LARGE);
-        assertThat(send(sha256)).isInstanceOf(Outcome.Done.class);
+        assertThat(send(sha256)).isInstanceOf(CallOutcome.Done.class);
         assertThat(sha256(data.resolve("restore.db"))).isEqualTo(sha256);
         assertThat(Files.getPosixFilePermissions(data.resolve("restore.db")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -89,7 +89,7 @@ final class SnapshotSendingTest {
             shell.in().transferTo(stdin);
         }));
         var sha256 = random(7 * MIB + 12_345);
-        assertThat(send(sha256)).isInstanceOf(Outcome.Done.class);
+        assertThat(send(sha256)).isInstanceOf(CallOutcome.Done.class);
         assertThat(sha256(data.resolve("restore.db"))).isEqualTo(sha256);
     }
 
@@ -107,8 +107,8 @@ final class SnapshotSendingTest {
     @Test
     void twice_is_as_good_as_once() throws Exception {
         var sha256 = random(MIB);
-        assertThat(send(sha256)).isInstanceOf(Outcome.Done.class);
-        assertThat(send(sha256)).isEqualTo(new Outcome.Done(List.of(data + "/restore.db is there already")));
+        assertThat(send(sha256)).isInstanceOf(CallOutcome.Done.class);
+        assertThat(send(sha256)).isEqualTo(new CallOutcome.Done(List.of(data + "/restore.db is there already")));
     }
 
     @Test
@@ -172,7 +172,7 @@ final class SnapshotSendingTest {
                 ended.countDown();
             }
         });
-        assertThat(send(random(SEVERAL_WINDOWS))).isInstanceOf(Outcome.Unknown.class);
+        assertThat(send(random(SEVERAL_WINDOWS))).isInstanceOf(CallOutcome.Unknown.class);
         Await.latch("the script ends", ended);
         assertThat(names()).isEmpty();
     }
@@ -193,7 +193,7 @@ final class SnapshotSendingTest {
             }
         });
         host.connect(hosts);
-        assertThat(send(sha256, SHORT)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(send(sha256, SHORT)).isInstanceOf(CallOutcome.Unknown.class);
         Await.latch("the script ends", ended);
         assertThat(names()).isEmpty();
     }
@@ -219,7 +219,7 @@ final class SnapshotSendingTest {
             stdin.write("go\n".getBytes(StandardCharsets.US_ASCII));
             // This exceeds a pipe's buffer, so the script is reading once the write returns.
             stdin.write(new byte[MIB / 2]);
-            assertThat(send(sha256)).isInstanceOf(Outcome.Done.class);
+            assertThat(send(sha256)).isInstanceOf(CallOutcome.Done.class);
             assertThat(names()).hasSize(2).contains("restore.db");
         }
         assertThat(Await.exitCode("the waiting script ends", waiting)).isEqualTo(3);
@@ -232,7 +232,7 @@ final class SnapshotSendingTest {
         Files.createDirectory(data);
         Files.writeString(data.resolve(".restore.db.part"), "half");
         var sha256 = random(MIB);
-        assertThat(send(sha256)).isInstanceOf(Outcome.Done.class);
+        assertThat(send(sha256)).isInstanceOf(CallOutcome.Done.class);
         assertThat(names()).containsExactly("restore.db");
         assertThat(sha256(data.resolve("restore.db"))).isEqualTo(sha256);
     }
@@ -270,18 +270,18 @@ final class SnapshotSendingTest {
         }
     }
 
-    private static void assertRefused(Outcome outcome, String why) {
+    private static void assertRefused(CallOutcome outcome, String why) {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains(why));
     }
 
-    private Outcome send(String sha256) {
+    private CallOutcome send(String sha256) {
         return send(sha256, Await.DEADLINE);
     }
 
-    private Outcome send(String sha256, Duration deadline) {
+    private CallOutcome send(String sha256, Duration deadline) {
         return hosts.act(
                 new Action.SendSnapshot(
                         ScriptedHost.ADDRESS, snapshot.toString(), sha256, data.toString(), "restore.db"),

@@ -12,8 +12,8 @@ import dev.quorate.core.cluster.HostView.Unreached;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -134,9 +134,9 @@ final class SshHostsTest {
             shell.say("begun\ndone\n\0" + "0\0" + whole);
             shell.exit(0);
         });
-        var acted = fenceAndLook();
-        assertThat(acted.outcome()).isEqualTo(new Outcome.Done(List.of("done")));
-        assertThat(acted.view().flatMap(HostView::seen)).contains(seen);
+        var actionResult = fenceAndLook();
+        assertThat(actionResult.outcome()).isEqualTo(new CallOutcome.Done(List.of("done")));
+        assertThat(actionResult.view().flatMap(HostView::seen)).contains(seen);
         assertThat(host.lines()).hasSize(3);
         assertThat(host.lines().getLast())
                 .endsWith("fence 'etcd2.service' 'etcd2.service' '/var/lib/etcd2' '' '' '/etc/systemd/system"
@@ -154,12 +154,12 @@ final class SshHostsTest {
             shell.say("begun\ndone\n\0" + "0\0root\0yes\0");
             shell.exit(124);
         });
-        assertThat(fenceAndLook()).isEqualTo(HostPort.Acted.blindly(new Outcome.Done(List.of("done"))));
+        assertThat(fenceAndLook()).isEqualTo(HostPort.ActionResult.withoutView(new CallOutcome.Done(List.of("done"))));
         host.behave(shell -> {
             shell.say("begun\n\0" + "4\0");
             shell.exit(4);
         });
-        assertThat(fenceAndLook().outcome()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(fenceAndLook().outcome()).isInstanceOf(CallOutcome.Unknown.class);
     }
 
     /// A compromised host can answer anything. It counts as unreached, and no other host is affected.
@@ -202,11 +202,11 @@ final class SshHostsTest {
             shell.say("begun\ndone\n\0" + "0\0" + whole.replace("\0wal\0", "\0wal\0A\0wal\0"));
             shell.exit(0);
         });
-        assertThat(fenceAndLook()).isEqualTo(HostPort.Acted.blindly(new Outcome.Done(List.of("done"))));
+        assertThat(fenceAndLook()).isEqualTo(HostPort.ActionResult.withoutView(new CallOutcome.Done(List.of("done"))));
     }
 
-    private HostPort.Acted fenceAndLook() {
-        return hosts.actAndLook(
+    private HostPort.ActionResult fenceAndLook() {
+        return hosts.actAndObserve(
                 new Action.Fence(HOST, UNIT), new HostFocus(HOST, UNIT, "/var/lib/etcd2"), Await.DEADLINE);
     }
 
@@ -224,7 +224,7 @@ final class SshHostsTest {
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.HOST_KEY);
         assertThat(unreached.why()).contains("is not pinned").contains("SHA256:");
         assertThat(unreached.instead()).contains("Compare the fingerprint");
-        assertThat(fence()).isInstanceOf(Outcome.Refused.class);
+        assertThat(fence()).isInstanceOf(CallOutcome.Refused.class);
         assertThat(host.logins()).isZero();
     }
 
@@ -299,7 +299,7 @@ final class SshHostsTest {
         assertThat(unreached.why()).contains("refuses connections on port " + host.port());
         assertThat(fence())
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("nothing was changed"));
     }
 
@@ -314,7 +314,7 @@ final class SshHostsTest {
                             unreached -> assertThat(unreached.obstacle()).isEqualTo(Obstacle.TIMEOUT));
             assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> frozen.act(new Action.Fence(HOST, UNIT), SHORT)))
                     .as("nothing was sent, so nothing can have happened")
-                    .isInstanceOf(Outcome.Refused.class);
+                    .isInstanceOf(CallOutcome.Refused.class);
         }
     }
 
@@ -325,7 +325,7 @@ final class SshHostsTest {
         var start = System.nanoTime();
         assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> hosts.act(new Action.Fence(HOST, UNIT), SHORT)))
                 .isInstanceOfSatisfying(
-                        Outcome.Unknown.class,
+                        CallOutcome.Unknown.class,
                         unknown -> assertThat(unknown.why()).isEqualTo("127.0.0.1: no answer came in time"));
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT.minusMillis(50));
         assertThat(host.lines().getFirst()).as("the time that the host got").startsWith("sudo -n timeout -k 1 0.");
@@ -333,7 +333,7 @@ final class SshHostsTest {
             shell.say("begun\ndone\n");
             shell.exit(0);
         });
-        assertThat(fence()).as("the next command gets a fresh connection").isInstanceOf(Outcome.Done.class);
+        assertThat(fence()).as("the next command gets a fresh connection").isInstanceOf(CallOutcome.Done.class);
     }
 
     /// An action's time is up ten seconds after a lease has ended, when another bot may act.
@@ -345,7 +345,7 @@ final class SshHostsTest {
                 var frozen = new SshHosts(at(silent.getLocalPort()), new TestClock())) {
             var outcome = assertTimeoutPreemptively(
                     Await.DEADLINE, () -> frozen.act(new Action.Fence(HOST, UNIT), Await.DEADLINE.multipliedBy(2)));
-            assertThat(outcome).isInstanceOf(Outcome.Refused.class);
+            assertThat(outcome).isInstanceOf(CallOutcome.Refused.class);
         }
     }
 
@@ -367,7 +367,7 @@ final class SshHostsTest {
         Await.latch("the copy runs", copying);
         assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
         looked.countDown();
-        assertThat(Await.result("the copy ends", copy)).isEqualTo(new Outcome.Done(List.of("copied")));
+        assertThat(Await.result("the copy ends", copy)).isEqualTo(new CallOutcome.Done(List.of("copied")));
     }
 
     @Test
@@ -388,7 +388,7 @@ final class SshHostsTest {
         Await.latch("the login has begun", dialed);
         assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
         looked.countDown();
-        assertThat(Await.result("the fence ends", fence)).isEqualTo(new Outcome.Done(List.of("done")));
+        assertThat(Await.result("the fence ends", fence)).isEqualTo(new CallOutcome.Done(List.of("done")));
     }
 
     @Test
@@ -421,7 +421,7 @@ final class SshHostsTest {
         Await.latch("the action has begun", begun);
         assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
         looked.countDown();
-        assertThat(Await.result("the fence ends", fence)).isEqualTo(new Outcome.Done(List.of("done")));
+        assertThat(Await.result("the fence ends", fence)).isEqualTo(new CallOutcome.Done(List.of("done")));
         Await.latch("the connection with the hanging look is closed afterwards", ended);
     }
 
@@ -433,7 +433,7 @@ final class SshHostsTest {
         });
         assertThat(fence())
                 .isInstanceOfSatisfying(
-                        Outcome.Unknown.class,
+                        CallOutcome.Unknown.class,
                         unknown -> assertThat(unknown.why()).contains("the connection broke"));
         assertThat(unreached().why()).contains("the connection broke while we looked");
     }
@@ -444,7 +444,7 @@ final class SshHostsTest {
             shell.say("begun\n" + UNIT + " is masked until the next boot and stopped\n");
             shell.channel().close(false);
         });
-        assertThat(fence()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(fence()).isInstanceOf(CallOutcome.Unknown.class);
     }
 
     @Test
@@ -455,7 +455,7 @@ final class SshHostsTest {
             shell.exit(4);
         });
         assertThat(fence())
-                .isEqualTo(new Outcome.Unknown(
+                .isEqualTo(new CallOutcome.Unknown(
                         "127.0.0.1: the command only partly succeeded (etcd2.service is masked, but stopping"
                                 + " it failed)"));
     }
@@ -466,7 +466,7 @@ final class SshHostsTest {
             shell.say("begun\n");
             shell.exit(124);
         });
-        assertThat(fence()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(fence()).isInstanceOf(CallOutcome.Unknown.class);
     }
 
     /// As when the host shuts down: systemd ends the script between its mask and its stop.
@@ -477,7 +477,7 @@ final class SshHostsTest {
                 shell.say("begun\n");
                 shell.exit(status);
             });
-            assertThat(fence()).as("status %d", status).isInstanceOf(Outcome.Unknown.class);
+            assertThat(fence()).as("status %d", status).isInstanceOf(CallOutcome.Unknown.class);
         }
     }
 
@@ -490,7 +490,7 @@ final class SshHostsTest {
         });
         assertThat(fence())
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CallOutcome.Refused.class,
                         refused -> assertThat(refused.why())
                                 .startsWith("127.0.0.1 refused: Failed: password=[redacted:secret:")
                                 .endsWith("]; second line.")
@@ -507,7 +507,7 @@ final class SshHostsTest {
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.NO_SUDO);
         assertThat(unreached.why()).contains("sudo: a password is required");
         assertThat(unreached.instead()).contains("/etc/sudoers.d");
-        assertThat(fence()).isInstanceOf(Outcome.Refused.class);
+        assertThat(fence()).isInstanceOf(CallOutcome.Refused.class);
     }
 
     /// For example, a ~/.bashrc may print a greeting.
@@ -517,7 +517,7 @@ final class SshHostsTest {
             shell.say("Welcome to node1\n\nNo mail. begun\ndone\n");
             shell.exit(0);
         });
-        assertThat(fence()).isEqualTo(new Outcome.Done(List.of("done")));
+        assertThat(fence()).isEqualTo(new CallOutcome.Done(List.of("done")));
     }
 
     @Test
@@ -527,7 +527,7 @@ final class SshHostsTest {
             shell.say("begun\ndone\n");
             shell.exit(0);
         });
-        assertThat(fence()).isEqualTo(new Outcome.Done(List.of("done")));
+        assertThat(fence()).isEqualTo(new CallOutcome.Done(List.of("done")));
     }
 
     @Test
@@ -539,7 +539,7 @@ final class SshHostsTest {
             }
             shell.exit(3);
         });
-        assertThat(fence()).isInstanceOf(Outcome.Refused.class);
+        assertThat(fence()).isInstanceOf(CallOutcome.Refused.class);
     }
 
     @Test
@@ -552,7 +552,7 @@ final class SshHostsTest {
         });
         var content = "[Service]\nEnvironment=\"A='$(reboot)'\"\n";
         assertThat(hosts.act(new Action.WriteDropIn(HOST, UNIT, DROP_IN, content), Await.DEADLINE))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
         assertThat(received).hasValue(content);
         assertThat(host.lines().getFirst())
                 .endsWith("write-drop-in '" + DROP_IN + "' '" + Fingerprint.sha256(content) + "'")
@@ -599,7 +599,7 @@ final class SshHostsTest {
             restore("etcdctl", "etcd", "a", "a=http://10.0.1.1:2380", ""),
             restore("etcdctl", "etcd", "a", "b=http://10.0.1.1:2380", "t"),
         }) {
-            assertThat(hosts.act(action, Await.DEADLINE)).as(action.toString()).isInstanceOf(Outcome.Refused.class);
+            assertThat(hosts.act(action, Await.DEADLINE)).as(action.toString()).isInstanceOf(CallOutcome.Refused.class);
         }
         assertThat(host.lines()).isEmpty();
     }
@@ -638,11 +638,11 @@ final class SshHostsTest {
             restore("etcdctl", "etcd", "a", "a=http://10.0.1.1:2380", "t"),
             new Action.WriteSettings(HOST, SETTINGS, "etcd", content),
         }) {
-            assertThat(hosts.act(action, Await.DEADLINE)).as(action.toString()).isInstanceOf(Outcome.Done.class);
+            assertThat(hosts.act(action, Await.DEADLINE)).as(action.toString()).isInstanceOf(CallOutcome.Done.class);
         }
         assertThat(received).hasValue(content);
         assertThat(hosts.act(send(file.toString(), "0a".repeat(32), "/var/lib/etcd2", "a.db"), Await.DEADLINE))
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
         assertThat(received).hasValue("snapshot");
         assertThat(host.lines().stream().map(line -> line.substring(line.lastIndexOf("\n' ") + 3)))
                 .containsExactly(
@@ -666,7 +666,7 @@ final class SshHostsTest {
         });
         assertThat(hosts.act(new Action.Reload(HOST, UNIT), Await.DEADLINE))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("Unknown key 'Enviroment'"));
     }
 
@@ -705,7 +705,7 @@ final class SshHostsTest {
         return (Unreached) look();
     }
 
-    private Outcome fence() {
+    private CallOutcome fence() {
         return hosts.act(new Action.Fence(HOST, UNIT), Await.DEADLINE);
     }
 

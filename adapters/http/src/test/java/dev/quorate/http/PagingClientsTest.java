@@ -131,16 +131,16 @@ final class PagingClientsTest {
                 .hasMessageNotContaining("s3cret");
         var heartbeat = new HeartbeatUrl(client, () -> base + "/s3cret", Duration.ofMinutes(1));
         answer = call -> ends(call, 404);
-        assertThatThrownBy(heartbeat::feed).hasMessageContaining("404").hasMessageNotContaining("s3cret");
+        assertThatThrownBy(heartbeat::sendHeartbeat).hasMessageContaining("404").hasMessageNotContaining("s3cret");
         server.stop(0);
-        assertThatThrownBy(heartbeat::feed).hasMessage(base + " takes no connection");
+        assertThatThrownBy(heartbeat::sendHeartbeat).hasMessage(base + " takes no connection");
     }
 
     @Test
     void trying_the_heartbeat_out_sends_none() throws Exception {
         var heartbeat = new HeartbeatUrl(client, () -> base + "/ping?id=7", Duration.ofMinutes(1));
         assertThat(heartbeat.tryOut()).isEqualTo(base);
-        heartbeat.feed();
+        heartbeat.sendHeartbeat();
         assertThat(requests).extracting(Request::line).containsExactly("GET /ping?id=7");
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.journal;
 
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Checkpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.jdbi.v3.core.JdbiException;
 
 /// A whole copy of a store at one moment, whichever database holds it: a file of SQLite, with the signing key in
-/// `FILE.key`. Every refusal is a JournalException with sentences for a person.
+/// `FILE.key`. Every refusal is a StoreException with sentences for a person.
 public record Backup(Path file) {
     private static final byte[] HEADER = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
 
@@ -42,11 +42,11 @@ public record Backup(Path file) {
         try {
             var key = KeyFile.find(journal);
             if (key.isEmpty() && Files.exists(KeyFile.at(journal))) {
-                throw new JournalException("you may not read the key " + KeyFile.at(journal) + ". Run this with sudo.");
+                throw new StoreException("you may not read the key " + KeyFile.at(journal) + ". Run this with sudo.");
             }
             return key;
         } catch (IOException e) {
-            throw new JournalException("the key of " + journal + " cannot be read: " + why(e), e);
+            throw new StoreException("the key of " + journal + " cannot be read: " + why(e), e);
         }
     }
 
@@ -54,7 +54,7 @@ public record Backup(Path file) {
     public Checkpoint write(SqlJournal journal, Optional<String> secret, Instant now) {
         for (var taken : List.of(file, key())) {
             if (Files.exists(taken, LinkOption.NOFOLLOW_LINKS)) {
-                throw new JournalException(taken + " exists, and I overwrite nothing. Name a new file.");
+                throw new StoreException(taken + " exists, and I overwrite nothing. Name a new file.");
             }
         }
         try (var copy = new StagedCopy(StateFiles.directory(file))) {
@@ -63,7 +63,7 @@ public record Backup(Path file) {
             copy.publish(file);
             return end;
         } catch (IOException | SQLException | JdbiException e) {
-            throw new JournalException("I wrote no backup into " + StateFiles.directory(file) + ": " + why(e), e);
+            throw new StoreException("I wrote no backup into " + StateFiles.directory(file) + ": " + why(e), e);
         }
     }
 
@@ -77,7 +77,7 @@ public record Backup(Path file) {
             Schema.ofSqlite(file, SqliteFile.ofCopy(copy.file())).migrate();
             var secret = keyOf(file);
             if (secret.isEmpty() && copy.isSigned()) {
-                throw new JournalException("I restored nothing: " + key() + " is missing. Put it beside the backup.");
+                throw new StoreException("I restored nothing: " + key() + " is missing. Put it beside the backup.");
             }
             var _ = copy.finish(
                     "I restored nothing: " + file,

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.sql.ResultSet;
@@ -25,14 +25,14 @@ record DeliveryRow(
         String manner,
         String said,
         String mac) {
-    static DeliveryRow of(Incoming incoming, long number, long kept) {
+    static DeliveryRow of(IncomingMessage incoming, long number, long kept) {
         return new DeliveryRow(
                 incoming.place().chat(),
                 incoming.delivery().orElseThrow(),
                 number,
                 kept,
                 incoming.account().chat(),
-                incoming.account().words(),
+                incoming.account().describe(),
                 incoming.place().room(),
                 incoming.place().thread(),
                 incoming.manner().name().toLowerCase(Locale.ROOT),
@@ -63,12 +63,12 @@ record DeliveryRow(
         return signatures.same(mac, signature(signatures));
     }
 
-    Incoming incoming() {
-        return new Incoming(
+    IncomingMessage incoming() {
+        return new IncomingMessage(
                 People.Account.of(accountChat, accountId),
                 new Place(room, thread),
                 said,
-                Incoming.Manner.valueOf(manner.toUpperCase(Locale.ROOT)),
+                IncomingMessage.Addressing.valueOf(manner.toUpperCase(Locale.ROOT)),
                 Optional.of(id));
     }
 }

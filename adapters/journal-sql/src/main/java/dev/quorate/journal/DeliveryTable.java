@@ -1,9 +1,9 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Inbox.Left;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.Inbox;
+import dev.quorate.core.port.store.Inbox.UnfinishedMessage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ final class DeliveryTable {
         this.signatures = signatures;
     }
 
-    boolean keep(Incoming incoming, Instant at) {
+    boolean keep(IncomingMessage incoming, Instant at) {
         return database.inTransaction(transaction -> {
             forget(transaction, at);
             return insert(transaction, DeliveryRow.of(incoming, next(transaction, at), at.toEpochMilli())) == 1;
@@ -71,7 +71,7 @@ final class DeliveryTable {
     }
 
     /// The caller must call `rememberBegun` after it commits this change.
-    Optional<DeliveryRow> begin(Incoming incoming) {
+    Optional<DeliveryRow> begin(IncomingMessage incoming) {
         return database.inTransaction(transaction -> {
             var row = transaction
                     .createQuery("select * from delivery where chat = :chat and id = :id and stage = 'kept'")
@@ -89,11 +89,11 @@ final class DeliveryTable {
         begun.add(row);
     }
 
-    boolean done(Incoming incoming) {
+    boolean done(IncomingMessage incoming) {
         return database.inTransaction(transaction -> to(transaction, incoming, "done"));
     }
 
-    private static boolean to(Handle transaction, Incoming incoming, String stage) {
+    private static boolean to(Handle transaction, IncomingMessage incoming, String stage) {
         return transaction.execute(
                         "update delivery set stage = ? where chat = ? and id = ?",
                         stage,
@@ -102,7 +102,7 @@ final class DeliveryTable {
                 == 1;
     }
 
-    List<Incoming> kept() {
+    List<IncomingMessage> kept() {
         return database.withHandle(
                 handle -> handle.select("select * from delivery where stage = 'kept' order by number")
                         .map((row, _) -> DeliveryRow.of(row))
@@ -111,7 +111,7 @@ final class DeliveryTable {
                         .list());
     }
 
-    List<Left> left(Instant now) {
+    List<UnfinishedMessage> left(Instant now) {
         before = latestBefore();
         return database.inTransaction(transaction -> {
             forget(transaction, now);
@@ -119,7 +119,7 @@ final class DeliveryTable {
                     .createQuery("select * from delivery where stage in ('kept', 'begun') order by number")
                     .map((row, _) -> new Found(DeliveryRow.of(row), row.getString("stage")))
                     .filter(found -> isSigned(found.row()))
-                    .map(found -> new Left(
+                    .map(found -> new UnfinishedMessage(
                             found.row().incoming(),
                             found.stage().equals("begun") || found.row().number() <= before))
                     .list();

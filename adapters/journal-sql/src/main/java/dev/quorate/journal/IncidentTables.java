@@ -3,8 +3,8 @@ package dev.quorate.journal;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
-import dev.quorate.core.port.IncidentJournal;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Jdbi;
 
 /// The incidents. They share the tables of the runs, so one chain of hashes, the backups and `verify` cover both. Only
 /// the id tells them apart, because the hashes cover it.
-final class IncidentTables implements IncidentJournal {
+final class IncidentTables implements IncidentRecord {
     /// Stands before the cluster's name. An older release then finds no incident among a cluster's runs, and it takes
     /// one that ends with `closed` for a run that is over. So it can still use the store.
     private static final String CLUSTER = "incident/";
@@ -36,7 +36,7 @@ final class IncidentTables implements IncidentJournal {
         var id = new RunId(entry.incident().value());
         var where = EventCodec.where(id, entry.sequence());
         if ((entry.sequence() == 1) != (entry.event() instanceof IncidentEvent.Opened)) {
-            throw new JournalException(where + " cannot be written: an incident begins with its only opening");
+            throw new StoreException(where + " cannot be written: an incident begins with its only opening");
         }
         var body = json.write(where, entry.event());
         var end = record.write(() -> database.inTransaction(transaction -> {
@@ -65,7 +65,7 @@ final class IncidentTables implements IncidentJournal {
             if (entries.isEmpty()
                     ? isListed(incident)
                     : !(entries.getFirst().event() instanceof IncidentEvent.Opened)) {
-                throw new JournalException(incident + " cannot be believed: its opening is missing");
+                throw new StoreException(incident + " cannot be believed: its opening is missing");
             }
             return List.copyOf(entries);
         });
@@ -81,7 +81,7 @@ final class IncidentTables implements IncidentJournal {
     }
 
     @Override
-    public List<IncidentId> of(String cluster) {
+    public List<IncidentId> ofCluster(String cluster) {
         return record.query(
                 () -> query("and r.cluster = :cluster order by r.number desc", Map.of("cluster", CLUSTER + cluster)));
     }

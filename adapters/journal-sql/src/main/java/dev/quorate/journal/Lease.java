@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -85,8 +85,8 @@ public final class Lease {
         }
     }
 
-    JournalException refused(PostgresqlAddress journal) {
-        return new JournalException("this bot does not lead in the store " + journal + " any more: " + whyLost());
+    StoreException refused(PostgresqlAddress journal) {
+        return new StoreException("this bot does not lead in the store " + journal + " any more: " + whyLost());
     }
 
     boolean giveBack() {

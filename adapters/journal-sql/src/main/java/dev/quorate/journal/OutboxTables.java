@@ -1,9 +1,9 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox.OutboxEntry;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -144,10 +144,10 @@ final class OutboxTables {
         try {
             var notice = json.read(where(row.number()), row.body());
             if (!isSigned) {
-                throw new JournalException(where(row.number()) + SealTable.FORGED);
+                throw new StoreException(where(row.number()) + SealTable.FORGED);
             }
             return notice;
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             LOG.warn("told as one that cannot be shown", e);
             return new Notice.Broken(
                     "",
@@ -226,7 +226,7 @@ final class OutboxTables {
         try {
             return Instant.parse(at);
         } catch (DateTimeException e) {
-            throw new JournalException(where(number) + " cannot be believed: the field at does not hold a time", e);
+            throw new StoreException(where(number) + " cannot be believed: the field at does not hold a time", e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,13 +14,13 @@ final class PostgresqlFault {
 
     private PostgresqlFault() {}
 
-    /// Wraps an external failure in a JournalException. Returns an exception from a bug of ours unchanged.
+    /// Wraps an external failure in a StoreException. Returns an exception from a bug of ours unchanged.
     static RuntimeException of(PostgresqlAddress journal, Exception fault) {
-        if (fault instanceof JournalException known) {
+        if (fault instanceof StoreException known) {
             return known;
         }
         return state(fault)
-                .<RuntimeException>map(state -> new JournalException("the store " + journal + clause(state), fault))
+                .<RuntimeException>map(state -> new StoreException("the store " + journal + clause(state), fault))
                 .orElseGet(() -> fault instanceof RuntimeException bug ? bug : new IllegalStateException(fault));
     }
 
@@ -35,7 +35,7 @@ final class PostgresqlFault {
     /// Returns whether the database clearly refused and is otherwise healthy. After any other error, the outcome of a
     /// change and the database's availability are unknown.
     static boolean isAnswer(Exception fault) {
-        return fault instanceof JournalException
+        return fault instanceof StoreException
                 || state(fault)
                         .filter(state -> state.startsWith("22") || state.startsWith("23"))
                         .isPresent();

@@ -51,7 +51,7 @@ public final class PostgresqlJournal extends SqlJournal {
 
     /// The lease by which this bot leads.
     public Lease lease() {
-        return lease.orElseThrow(() -> new JournalException("the store " + address + " was opened for reading only"));
+        return lease.orElseThrow(() -> new StoreException("the store " + address + " was opened for reading only"));
     }
 
     /// Releases the lease, so that another bot can lead immediately. Call it only when nothing is in progress.
@@ -112,13 +112,13 @@ public final class PostgresqlJournal extends SqlJournal {
 
     private void refuseIfClosed() {
         if (pool.isClosed()) {
-            throw new JournalException("the store " + address + " is closed");
+            throw new StoreException("the store " + address + " is closed");
         }
     }
 
     private RuntimeException failed(RuntimeException fault) {
         var told = PostgresqlFault.of(address, fault);
-        if (!PostgresqlFault.isAnswer(fault) && told instanceof JournalException) {
+        if (!PostgresqlFault.isAnswer(fault) && told instanceof StoreException) {
             lease.ifPresent(held -> held.lose(String.valueOf(told.getMessage())));
             // A server that went away has broken all connections, so the next query must get a new one.
             Optional.ofNullable(pool.getHikariPoolMXBean()).ifPresent(HikariPoolMXBean::softEvictConnections);

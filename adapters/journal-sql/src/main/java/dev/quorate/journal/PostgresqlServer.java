@@ -2,7 +2,7 @@ package dev.quorate.journal;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -54,7 +54,7 @@ final class PostgresqlServer {
             for (var setting : List.of("fsync", "full_page_writes")) {
                 try (var answer = statement.executeQuery("show " + setting)) {
                     if (!answer.next() || !answer.getString(1).equals("on")) {
-                        throw new JournalException("the store " + address + " is on a server with " + setting
+                        throw new StoreException("the store " + address + " is on a server with " + setting
                                 + " switched off, which loses records when the power goes; switch it on");
                     }
                 }

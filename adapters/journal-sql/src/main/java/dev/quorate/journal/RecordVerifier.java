@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Checkpoint;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ record RecordVerifier(SealTable seals, Signatures signatures, Optional<Checkpoin
             throw e.getCause() instanceof RuntimeException fault ? fault : new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new JournalException("the record was not verified: the bot is shutting down", e);
+            throw new StoreException("the record was not verified: the bot is shutting down", e);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -78,7 +78,7 @@ public record Restore(Backup backup) {
         try (var copy = backup.staged(Path.of(System.getProperty("java.io.tmpdir")));
                 var pool = PostgresqlFault.told(address, () -> PostgresqlServer.pool(address, password, false))) {
             if (copy.isSigned() && !Backup.keyOf(backup.file()).equals(secret)) {
-                throw new JournalException("I restored nothing: the backup is signed with another key than"
+                throw new StoreException("I restored nothing: the backup is signed with another key than"
                         + " store-key-file. Copy " + backup.key() + " there, for each bot.");
             }
             Schema.ofPostgresql(address.toString(), pool).migrate();
@@ -99,13 +99,13 @@ public record Restore(Backup backup) {
                 var lease = statement.executeQuery(
                         "select owner <> '' or exists (select 1 from run) from lease for update")) {
             if (!lease.next() || lease.getBoolean(1)) {
-                throw new JournalException("I restored nothing: " + address + " has runs, or a bot leads there."
+                throw new StoreException("I restored nothing: " + address + " has runs, or a bot leads there."
                         + " Stop all bots, rename that database, and create an empty one in its place.");
             }
         }
     }
 
-    private JournalException failed(String store, Exception cause) {
-        return new JournalException(backup.file() + " was not restored to " + store + ": " + Backup.why(cause), cause);
+    private StoreException failed(String store, Exception cause) {
+        return new StoreException(backup.file() + " was not restored to " + store + ": " + Backup.why(cause), cause);
     }
 }

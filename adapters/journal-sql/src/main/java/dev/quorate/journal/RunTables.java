@@ -2,8 +2,8 @@ package dev.quorate.journal;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.incident.IncidentId;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
@@ -41,7 +41,7 @@ final class RunTables {
     }
 
     /// Writes the event and its outbox entries atomically.
-    Entry append(Entry entry, Journal.Notices about) {
+    Entry append(Entry entry, AuditRecord.NoticeFactory about) {
         var body = codec.write(entry.run(), entry.sequence(), entry.event());
         database.useTransaction(transaction -> {
             refuseUnlessNext(transaction, entry.run(), entry.sequence());
@@ -69,7 +69,7 @@ final class RunTables {
             var told = entry.event() instanceof RunEvent.Closed
                     ? SealTable.ended(transaction, entry.run().value(), sealed)
                     : sealed;
-            outboxEntries.insert(transaction, entry.at(), about.about(told));
+            outboxEntries.insert(transaction, entry.at(), about.createFor(told));
         });
         return entry;
     }
@@ -80,13 +80,13 @@ final class RunTables {
                 .mapTo(Long.class)
                 .one();
         if (last != sequence - 1) {
-            throw new JournalException(EventCodec.where(run, sequence) + " should follow " + (sequence - 1)
+            throw new StoreException(EventCodec.where(run, sequence) + " should follow " + (sequence - 1)
                     + ", but the last one written is " + last + ": another bot is executing this run");
         }
     }
 
-    private static JournalException refused(Entry entry, String why) {
-        return new JournalException(EventCodec.where(entry.run(), entry.sequence()) + " cannot be `"
+    private static StoreException refused(Entry entry, String why) {
+        return new StoreException(EventCodec.where(entry.run(), entry.sequence()) + " cannot be `"
                 + CoreShapes.kind(entry.event().getClass()) + "`: " + why);
     }
 
@@ -153,7 +153,7 @@ final class RunTables {
                 .filter(row -> !heads.getOrDefault(row.sequence(), _ -> false).test(row))
                 .findFirst()
                 .ifPresent(row -> {
-                    throw new JournalException(EventCodec.where(run, row.sequence()) + SealTable.FORGED);
+                    throw new StoreException(EventCodec.where(run, row.sequence()) + SealTable.FORGED);
                 });
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class Schema {
         try {
             flyway.migrate();
         } catch (FlywayValidateException e) {
-            throw new JournalException("the tables of the store " + journal + " are not as Quorate made them", e);
+            throw new StoreException("the tables of the store " + journal + " are not as Quorate made them", e);
         }
     }
 
@@ -72,7 +72,7 @@ final class Schema {
         if (Arrays.stream(steps.pending())
                 .anyMatch(
                         step -> step.getVersion() != null && !step.getVersion().equals(SIGNATURES))) {
-            throw new JournalException(
+            throw new StoreException(
                     "the store " + journal + " was written by an older Quorate; start this one's bot on it once");
         }
         return steps.pending().length == 0;
@@ -84,7 +84,7 @@ final class Schema {
 
     private void refuseNewer(MigrationInfoService steps) {
         if (Arrays.stream(steps.all()).anyMatch(step -> FROM_LATER.contains(step.getState()))) {
-            throw new JournalException(
+            throw new StoreException(
                     "the store " + journal + " was written by a newer Quorate than this one; use that or a later one");
         }
     }
@@ -102,7 +102,7 @@ final class Schema {
     /// Refuses a database that this version cannot migrate, and an empty one.
     void refuseUnknown() throws SQLException {
         if (!names().contains(HISTORY)) {
-            throw new JournalException(journal + " is not a store of Quorate");
+            throw new StoreException(journal + " is not a store of Quorate");
         }
         refuseNewer(flyway.info());
     }
@@ -110,7 +110,7 @@ final class Schema {
     private void refuseForeign() throws SQLException {
         var names = names();
         if (!names.isEmpty() && !names.contains(HISTORY)) {
-            throw new JournalException("the store " + journal + " is a database of another program");
+            throw new StoreException("the store " + journal + " is a database of another program");
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Checkpoint;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -27,7 +27,7 @@ record SealTable(Jdbi database, Signatures signatures) {
             Handle transaction, String run, long sequence, String at, String kind, String body, long lastDelivery) {
         var last = last(transaction);
         if (!last.isSigned(signatures)) {
-            throw new JournalException(last.where() + FORGED + ", and nothing is written after it");
+            throw new StoreException(last.where() + FORGED + ", and nothing is written after it");
         }
         var position = last.position() + 1;
         var head = SealedEvent.head(position, last.head(), run, sequence, at, kind, body);

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public record SharedKey(String secret, Path seen) implements SignedMarker {
             StateFiles.createIfMissing(seen);
             StateFiles.sync(StateFiles.directory(seen));
         } catch (IOException e) {
-            throw new JournalException("the file " + seen + " cannot be made; write another store-folder", e);
+            throw new StoreException("the file " + seen + " cannot be made; write another store-folder", e);
         }
     }
 

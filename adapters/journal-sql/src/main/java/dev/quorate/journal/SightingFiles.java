@@ -3,7 +3,7 @@ package dev.quorate.journal;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.port.Sightings;
+import dev.quorate.core.port.store.RevisionStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /// A file of one line for each cluster: its id, revision, index and when that was seen. A second one keeps
 /// the highest revision once a lower one has replaced it.
-public final class SightingFiles implements Sightings {
+public final class SightingFiles implements RevisionStore {
     private static final Logger LOG = LoggerFactory.getLogger(SightingFiles.class);
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{1,16}) (\\d{1,18}) (\\d{1,18}) (\\d{1,15})\n");
 
@@ -55,7 +55,7 @@ public final class SightingFiles implements Sightings {
     }
 
     @Override
-    public void keep(ClusterName cluster, Sighting seen) {
+    public void save(ClusterName cluster, Sighting seen) {
         highest(cluster)
                 .filter(most -> most.revision() > seen.revision()
                         && !read(peak(cluster)).equals(Optional.of(most)))

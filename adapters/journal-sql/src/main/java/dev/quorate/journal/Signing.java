@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
@@ -18,11 +18,11 @@ record Signing(String store, Jdbi database, Signatures signatures) {
     void refuseOtherKey() {
         mark().ifPresent(mark -> {
             if (!signatures.isOn()) {
-                throw new JournalException("the store " + store + " is signed, and this bot has no key for it; write"
+                throw new StoreException("the store " + store + " is signed, and this bot has no key for it; write"
                         + " store-key-file, with the key that the other bots have");
             }
             if (!isOurs(mark)) {
-                throw new JournalException("the store " + store + " is signed with another key than this bot has;"
+                throw new StoreException("the store " + store + " is signed with another key than this bot has;"
                         + " give each bot the same store-key-file");
             }
         });
@@ -35,7 +35,7 @@ record Signing(String store, Jdbi database, Signatures signatures) {
         }
         if (mark().filter(this::isOurs).isEmpty()) {
             if (marker.isSigned() && hasEvents()) {
-                throw new JournalException("the store " + store + " was signed and is not any more: somebody changed"
+                throw new StoreException("the store " + store + " was signed and is not any more: somebody changed"
                         + " it, or put an older copy back. " + marker.howToTrust());
             }
             if (!marker.mayReplaceKey()) {

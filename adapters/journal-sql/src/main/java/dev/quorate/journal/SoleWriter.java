@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -54,8 +54,8 @@ final class SoleWriter implements AutoCloseable {
         return real.resolveSibling(real.getFileName() + ".lock");
     }
 
-    private static JournalException taken(Path journal) {
-        return new JournalException("the store " + journal
+    private static StoreException taken(Path journal) {
+        return new StoreException("the store " + journal
                 + " is in use by another Quorate; stop that one first, because both would execute the same runs");
     }
 

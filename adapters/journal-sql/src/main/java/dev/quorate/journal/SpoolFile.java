@@ -2,7 +2,7 @@ package dev.quorate.journal;
 
 import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.Slice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /// One file of the spool. Lines are only counted once the file is full or disk space is short, because the record on
 /// the same disk has priority.
-final class SpoolFile implements Spool.Writing {
+final class SpoolFile implements HostOutputSpool.OutputFile {
     private static final Logger LOG = LoggerFactory.getLogger(SpoolFile.class);
     private static final int BUFFER = 256 * 1024;
 
@@ -77,7 +77,7 @@ final class SpoolFile implements Spool.Writing {
         }
         lookAt = slice.end() + BETWEEN_LOOKS;
         try {
-            return disk.room().isShort();
+            return disk.space().isLow();
         } catch (RuntimeException e) {
             LOG.error("the disk does not say how much is free: {} takes no more lines", name, e);
             return true;

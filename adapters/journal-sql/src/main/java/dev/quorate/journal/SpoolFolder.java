@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// last line is over a month old.
 ///
 /// - `most`: the maximum size of one file, in bytes
-public record SpoolFolder(Path folder, Disk disk, long most) implements Spool {
+public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutputSpool {
     /// A GiB holds about seven million etcd log lines, more than anybody reads for one step.
     public static final long MOST = 1L << 30;
 
@@ -37,7 +37,7 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements Spool {
     }
 
     @Override
-    public Writing create(RunId run) {
+    public OutputFile create(RunId run) {
         try {
             StateFiles.makeDirectory(folder);
             var file = fresh(run);

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -20,13 +20,13 @@ final class SqlFault {
 
     private SqlFault() {}
 
-    /// Wraps an external failure in a JournalException. Returns an exception from a bug of ours unchanged.
+    /// Wraps an external failure in a StoreException. Returns an exception from a bug of ours unchanged.
     static RuntimeException of(Path file, Exception fault) {
-        if (fault instanceof JournalException known) {
+        if (fault instanceof StoreException known) {
             return known;
         }
         return clause(root(fault))
-                .<RuntimeException>map(clause -> new JournalException("the store " + file + clause, fault))
+                .<RuntimeException>map(clause -> new StoreException("the store " + file + clause, fault))
                 .orElseGet(() -> fault instanceof RuntimeException bug ? bug : new IllegalStateException(fault));
     }
 
@@ -37,8 +37,8 @@ final class SqlFault {
                 && family(sqlite.getResultCode()) == SQLiteErrorCode.SQLITE_IOERR;
     }
 
-    static JournalException damaged(Path file) {
-        return new JournalException("the store " + file + clause(SQLiteErrorCode.SQLITE_CORRUPT));
+    static StoreException damaged(Path file) {
+        return new StoreException("the store " + file + clause(SQLiteErrorCode.SQLITE_CORRUPT));
     }
 
     private static Optional<String> clause(Throwable root) {

@@ -1,12 +1,12 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.IncidentJournal;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Outbox;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Inbox;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.Outbox;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
@@ -25,8 +25,8 @@ import org.jdbi.v3.core.Jdbi;
 /// The audit record in a database, with the outbox and the inbox beside it. The tables are the same in every database.
 /// A subclass decides whether they may be read or written now, and translates the database's errors.
 ///
-/// Every refusal is a [JournalException] whose text is one sentence for a person; its cause is for the log.
-public abstract sealed class SqlJournal implements Journal, AutoCloseable
+/// Every refusal is a [StoreException] whose text is one sentence for a person; its cause is for the log.
+public abstract sealed class SqlJournal implements AuditRecord, AutoCloseable
         permits SqliteJournal, PostgresqlJournal, StandbyTables {
     final Jdbi database;
     private final Signatures signatures;
@@ -79,11 +79,11 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices notices) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory notices) {
         var sealed = new AtomicReference<>(Checkpoint.EMPTY);
         var entry = write(() -> runs.append(new Entry(run, after + 1, at, event), end -> {
             sealed.set(end);
-            return notices.about(end);
+            return notices.createFor(end);
         }));
         advanceBookmark(Objects.requireNonNull(sealed.get()));
         return entry;
@@ -168,7 +168,7 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable
         return query(() -> database.withHandle(handle -> SealTable.has(handle, event)));
     }
 
-    public IncidentJournal incidents() {
+    public IncidentRecord incidents() {
         return new IncidentTables(database, runs, this);
     }
 
@@ -213,29 +213,29 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable
     public Inbox inbox() {
         return new Inbox() {
             @Override
-            public boolean add(Incoming incoming, Instant at) {
+            public boolean add(IncomingMessage incoming, Instant at) {
                 return enqueue(() -> deliveries.keep(incoming, at));
             }
 
             @Override
-            public boolean claim(Incoming incoming) {
+            public boolean claim(IncomingMessage incoming) {
                 var begun = write(() -> deliveries.begin(incoming));
                 begun.ifPresent(deliveries::hasBegun);
                 return begun.isPresent();
             }
 
             @Override
-            public void markDone(Incoming incoming) {
+            public void markDone(IncomingMessage incoming) {
                 write(() -> deliveries.done(incoming));
             }
 
             @Override
-            public List<Incoming> kept() {
+            public List<IncomingMessage> kept() {
                 return queryQuietly(deliveries::kept);
             }
 
             @Override
-            public List<Left> unfinished(Instant now) {
+            public List<UnfinishedMessage> unfinished(Instant now) {
                 return write(() -> deliveries.left(now));
             }
         };

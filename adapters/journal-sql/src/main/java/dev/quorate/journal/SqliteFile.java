@@ -2,7 +2,7 @@ package dev.quorate.journal;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,11 +35,11 @@ final class SqliteFile {
 
     static DataSource forReading(Path file) throws IOException {
         if (Files.notExists(file) || Files.isDirectory(file)) {
-            throw new JournalException("there is no store " + file);
+            throw new StoreException("there is no store " + file);
         }
         // Behind a closed folder, a file is neither known to exist nor known not to.
         if (!Files.isReadable(file)) {
-            throw new JournalException(
+            throw new StoreException(
                     "you may not read the store " + file + ". Run this with sudo, or as the bot's user.");
         }
         unpackInto(nativeCode(file));

@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -101,7 +101,7 @@ public final class SqliteJournal extends SqlJournal {
 
     private <T> T watched(Supplier<T> change) {
         if (failure.isDone()) {
-            throw new JournalException(failure.join() + "; nothing is written until the bot is restarted");
+            throw new StoreException(failure.join() + "; nothing is written until the bot is restarted");
         }
         try {
             return change.get();
@@ -121,7 +121,7 @@ public final class SqliteJournal extends SqlJournal {
     @Override
     <T> T query(Supplier<T> query) {
         if (pool.isClosed()) {
-            throw new JournalException("the store " + file + " is closed");
+            throw new StoreException("the store " + file + " is closed");
         }
         try {
             return query.get();
@@ -138,7 +138,7 @@ public final class SqliteJournal extends SqlJournal {
     @Override
     <T> T write(Supplier<T> change) {
         if (right.isEmpty()) {
-            throw new JournalException("the store " + file + " was opened for reading only");
+            throw new StoreException("the store " + file + " was opened for reading only");
         }
         // Checks while holding the only connection, so a waiting write sees whether the previous one failed.
         return query(() -> database.withHandle(_ -> watched(change)));

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Checkpoint;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -52,7 +52,7 @@ final class StagedCopy implements AutoCloseable {
             return switch (copy.verify(Optional.empty())) {
                 case Verification.Whole(var last) -> last;
                 case Verification.Broken(var first) ->
-                    throw new JournalException(original + " does not match its hashes or its key. " + first);
+                    throw new StoreException(original + " does not match its hashes or its key. " + first);
             };
         }
     }

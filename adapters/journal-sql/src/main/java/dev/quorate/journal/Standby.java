@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public final class Standby implements AutoCloseable {
         });
     }
 
-    /// Tries once to lead, and returns the audit record on success. Throws JournalException if the store is down.
+    /// Tries once to lead, and returns the audit record on success. Throws StoreException if the store is down.
     public Optional<PostgresqlJournal> lead() {
         return PostgresqlFault.told(address, () -> {
             var row = leases.read();

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
@@ -32,7 +32,7 @@ final class StandbyTables extends SqlJournal {
 
     @Override
     <T> T write(Supplier<T> change) {
-        throw new JournalException("this bot stands by, so it writes nothing of a run in the store " + address);
+        throw new StoreException("this bot stands by, so it writes nothing of a run in the store " + address);
     }
 
     /// Serializes the writes of all bots, because numbers are assigned within the transaction.

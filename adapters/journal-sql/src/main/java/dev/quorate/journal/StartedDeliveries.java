@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.store.Inbox;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

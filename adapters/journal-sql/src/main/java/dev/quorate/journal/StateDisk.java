@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,12 +9,12 @@ import java.nio.file.Path;
 /// A directory's file system, as the kernel reports it. Space reserved for root does not count as free.
 public record StateDisk(Path directory) implements Disk {
     @Override
-    public Room room() {
+    public Space space() {
         try {
             var store = Files.getFileStore(directory);
-            return new Room(directory.toString(), store.getUsableSpace(), store.getTotalSpace());
+            return new Space(directory.toString(), store.getUsableSpace(), store.getTotalSpace());
         } catch (IOException e) {
-            throw new JournalException("The free space in " + directory + " cannot be told; look with df", e);
+            throw new StoreException("The free space in " + directory + " cannot be told; look with df", e);
         }
     }
 }

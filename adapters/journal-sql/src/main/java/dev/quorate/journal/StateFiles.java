@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -32,11 +32,11 @@ final class StateFiles {
             return true;
         }
         if (!Files.isRegularFile(file)) {
-            throw new JournalException("the store " + file + " is not a file");
+            throw new StoreException("the store " + file + " is not a file");
         }
         // An initialized store is never empty. Starting over here would forget open runs.
         if (Files.size(file) == 0) {
-            throw new JournalException("the store " + file
+            throw new StoreException("the store " + file
                     + " is an empty file: restore it from a backup, or remove it to begin a new one");
         }
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(OURS));
@@ -62,7 +62,7 @@ final class StateFiles {
     static Path directory(Path file) {
         var parent = file.toAbsolutePath().getParent();
         if (parent == null) {
-            throw new JournalException("the store cannot be " + file);
+            throw new StoreException("the store cannot be " + file);
         }
         return parent;
     }

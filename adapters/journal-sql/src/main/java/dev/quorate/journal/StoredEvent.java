@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -22,7 +22,7 @@ record StoredEvent(RunId run, long sequence, String at, String kind, String body
     /// Reads the body as an event of a run, or of an incident.
     <E> E event(long expected, Function<String, E> reader) {
         if (sequence != expected) {
-            throw new JournalException(EventCodec.where(run, expected) + " is missing: the next one is " + sequence);
+            throw new StoreException(EventCodec.where(run, expected) + " is missing: the next one is " + sequence);
         }
         var event = reader.apply(body);
         if (!CoreShapes.kind(event.getClass()).equals(kind)) {
@@ -46,7 +46,7 @@ record StoredEvent(RunId run, long sequence, String at, String kind, String body
         }
     }
 
-    private JournalException wrong(String why) {
-        return new JournalException(EventCodec.where(run, sequence) + " cannot be believed: " + why);
+    private StoreException wrong(String why) {
+        return new StoreException(EventCodec.where(run, sequence) + " cannot be believed: " + why);
     }
 }

@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 
 /// Converts values of one type family to JSON and back: exactly the record components, in order, with a `kind` where
 /// the type can vary. An unknown or missing kind, field or constant is an error (except a missing list of places, see
@@ -40,11 +40,11 @@ final class StrictJson<T> {
         try {
             var body = writer.writeValueAsString(value);
             if (!reader.readValue(body).equals(value)) {
-                throw new JournalException(where + " would not read back as it is, so it was not written");
+                throw new StoreException(where + " would not read back as it is, so it was not written");
             }
             return body;
         } catch (JsonProcessingException e) {
-            throw new JournalException(where + " cannot be written: " + BodyFault.in(e, noun), e);
+            throw new StoreException(where + " cannot be written: " + BodyFault.in(e, noun), e);
         }
     }
 
@@ -52,11 +52,11 @@ final class StrictJson<T> {
         try {
             T value = reader.readValue(body);
             if (value == null) {
-                throw new JournalException(where + " holds nothing");
+                throw new StoreException(where + " holds nothing");
             }
             return value;
         } catch (JsonProcessingException e) {
-            throw new JournalException(where + " cannot be read: " + BodyFault.in(e, noun), e);
+            throw new StoreException(where + " cannot be read: " + BodyFault.in(e, noun), e);
         }
     }
 

@@ -10,7 +10,7 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +71,6 @@ final class AdviceCodecsTest {
     @ValueSource(strings = {"[null]", "[7]", "[{}]", "{}"})
     void damaged_remarks_are_refused(String body) {
         assertThatThrownBy(() -> new StrictJson<>(Remarks.class, "the remarks").read("here", body))
-                .isInstanceOf(JournalException.class);
+                .isInstanceOf(StoreException.class);
     }
 }

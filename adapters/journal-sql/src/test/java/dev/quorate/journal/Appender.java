@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.io.BufferedReader;
@@ -89,7 +89,7 @@ final class Appender implements AutoCloseable {
             System.out.println(refusal(journal));
             System.out.println(refusal(journal));
             System.out.println(journal.awaitFailure());
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             System.out.println(e.getMessage());
         }
     }
@@ -102,7 +102,7 @@ final class Appender implements AutoCloseable {
                 last = (int) journal.append(RUN, last, Instant.EPOCH, event).sequence();
                 System.out.println(last);
             }
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             return String.valueOf(e.getMessage());
         }
     }

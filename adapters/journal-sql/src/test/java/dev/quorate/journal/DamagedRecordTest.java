@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.nio.file.Path;
@@ -129,10 +129,10 @@ final class DamagedRecordTest {
         try (var journal = SqliteJournal.open(file)) {
             var other = new RunId("other");
             assertThatThrownBy(() -> journal.append(other, 0, Instant.EPOCH, new RunEvent.Resumed("grace")))
-                    .isInstanceOf(JournalException.class)
+                    .isInstanceOf(StoreException.class)
                     .hasMessage("event 1 of run other cannot be `resumed`: a run begins with its proposal");
             assertThatThrownBy(() -> journal.append(RUN, 3, Instant.EPOCH, new EventSamples(8).proposed()))
-                    .isInstanceOf(JournalException.class)
+                    .isInstanceOf(StoreException.class)
                     .hasMessageContaining("a run is proposed once");
             assertThat(journal.runs()).containsExactly(RUN);
         }
@@ -140,7 +140,7 @@ final class DamagedRecordTest {
 
     private AbstractThrowableAssert<?, ? extends Throwable> reading() {
         try (var journal = SqliteJournal.open(file)) {
-            return assertThatThrownBy(() -> journal.entries(RUN)).isInstanceOf(JournalException.class);
+            return assertThatThrownBy(() -> journal.entries(RUN)).isInstanceOf(StoreException.class);
         }
     }
 

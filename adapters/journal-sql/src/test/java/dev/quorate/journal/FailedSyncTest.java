@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.testing.Await;
@@ -28,7 +28,7 @@ final class FailedSyncTest {
             var second = Thread.ofPlatform().unstarted(() -> {
                 try {
                     journal.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("bob"));
-                } catch (JournalException e) {
+                } catch (StoreException e) {
                     refusal.set(e.getMessage());
                 }
             });
@@ -37,11 +37,11 @@ final class FailedSyncTest {
                         Await.until(
                                 "the second write waits for the only connection",
                                 () -> second.getState() == Thread.State.TIMED_WAITING);
-                        throw new JournalException(
+                        throw new StoreException(
                                 "the disk reports an error",
                                 new SQLiteException("disk I/O error", SQLiteErrorCode.SQLITE_IOERR_FSYNC));
                     }))
-                    .isInstanceOf(JournalException.class);
+                    .isInstanceOf(StoreException.class);
             assertThat(second.join(Await.DEADLINE)).isTrue();
             assertThat(refusal.get()).endsWith("nothing is written until the bot is restarted");
             assertThat(journal.entries(RUN)).hasSize(1);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -91,7 +91,7 @@ final class FailingStatementsTest {
             return true;
         } catch (RuntimeException e) {
             assertThat(SqlFault.of(file, e))
-                    .isInstanceOf(JournalException.class)
+                    .isInstanceOf(StoreException.class)
                     .hasMessageContaining("the disk reports an error");
             return false;
         }

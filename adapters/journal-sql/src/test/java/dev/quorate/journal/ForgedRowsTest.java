@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -116,7 +116,8 @@ final class ForgedRowsTest {
         var next = bob.lead().orElseThrow();
         assertThat(next.inbox().unfinished(NOW))
                 .singleElement()
-                .satisfies(left -> assertThat(left.begun()).isTrue());
+                .satisfies(unfinishedMessage ->
+                        assertThat(unfinishedMessage.begun()).isTrue());
         assertThat(next.inbox().kept()).isEmpty();
     }
 
@@ -124,7 +125,7 @@ final class ForgedRowsTest {
     void a_vote_in_the_record_that_no_bot_wrote_is_not_read_and_is_named() {
         forgeVote();
         assertThatThrownBy(() -> leading.entries(RUN))
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining("event 2 of run " + RUN)
                 .hasMessageContaining(FORGED);
         assertThat(leading.verify(Optional.empty()))
@@ -178,7 +179,7 @@ final class ForgedRowsTest {
         sql("delete from signing");
         sql("update seal set mac = ''");
         assertThatThrownBy(() -> ada.lead())
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining("was signed and is not any more")
                 .hasMessageContaining("remove " + folder.resolve("ada.signed"));
     }
@@ -210,12 +211,12 @@ final class ForgedRowsTest {
         }
     }
 
-    private static Incoming approval(String id) {
-        return new Incoming(
+    private static IncomingMessage approval(String id) {
+        return new IncomingMessage(
                 new People.Account("slack", "U024BE7LH"),
                 new Place("slack:C024BE91L", "1712345678.000100"),
                 "approve 7f3a",
-                Incoming.Manner.ADDRESSED,
+                IncomingMessage.Addressing.ADDRESSED,
                 Optional.of(id));
     }
 

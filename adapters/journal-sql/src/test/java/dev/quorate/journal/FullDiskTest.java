@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;

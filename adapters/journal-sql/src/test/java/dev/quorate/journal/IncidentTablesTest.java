@@ -9,7 +9,7 @@ import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.incident.Urgency;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunId;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -71,8 +71,8 @@ final class IncidentTablesTest {
 
         assertThat(incidents.entries(OVER.id())).isEqualTo(OVER.entries());
         assertThat(incidents.all()).containsExactly(RETURNED.id(), OVER.id());
-        assertThat(incidents.of("prod")).containsExactly(OVER.id());
-        assertThat(incidents.of("")).containsExactly(RETURNED.id());
+        assertThat(incidents.ofCluster("prod")).containsExactly(OVER.id());
+        assertThat(incidents.ofCluster("")).containsExactly(RETURNED.id());
         assertThat(incidents.activeSince(AT.plusSeconds(30))).containsExactly(OVER.id(), RETURNED.id());
         assertThat(incidents.activeSince(AT.plusSeconds(90))).containsExactly(RETURNED.id());
         assertThat(incidents.withPlan(new RunId("20261122-020000-00000000"))).isEmpty();
@@ -82,7 +82,7 @@ final class IncidentTablesTest {
         assertThat(journal.verify(Optional.empty())).isEqualTo(new Verification.Whole(journal.end()));
         assertThat(bookmark.kept()).contains(journal.end());
 
-        assertThatThrownBy(() -> incidents.append(OVER.entries().getLast())).isInstanceOf(JournalException.class);
+        assertThatThrownBy(() -> incidents.append(OVER.entries().getLast())).isInstanceOf(StoreException.class);
         var unopened = new IncidentEntry(IncidentId.of(AT, "new"), 1, AT, new IncidentEvent.Continued());
         assertThatThrownBy(() -> incidents.append(unopened)).hasMessageContaining("begins with its only opening");
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.RunId;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,7 +31,7 @@ final class InterruptedWaitTest {
             });
         }
         assertThat(fault.get())
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessageEndingWith("journal.db was not asked to the end: the one who asked was stopped");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.testing.Await;
@@ -110,9 +110,9 @@ final class LeaseTest {
         assertThat(young.lease().epoch()).isGreaterThan(old.lease().epoch());
         assertThat(old.lease().isHeld()).isTrue();
         assertThatThrownBy(() -> old.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada")))
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessage("this bot does not lead in the store " + address + " any more: another bot leads");
-        assertThatThrownBy(() -> old.inbox().unfinished(Instant.EPOCH)).isInstanceOf(JournalException.class);
+        assertThatThrownBy(() -> old.inbox().unfinished(Instant.EPOCH)).isInstanceOf(StoreException.class);
         assertThat(old.lease().isHeld()).isFalse();
         assertThat(young.entries(RUN)).hasSize(1);
         young.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("bob"));
@@ -147,7 +147,7 @@ final class LeaseTest {
                     Await.latch("the leader may go on", wakes);
                     return List.of();
                 });
-            } catch (JournalException e) {
+            } catch (StoreException e) {
                 refusal.set(e);
             }
         });
@@ -166,7 +166,7 @@ final class LeaseTest {
         return Await.value("a new leader while the old one stands still in a write", () -> {
             try {
                 return Optional.of(standby.lead().orElseThrow());
-            } catch (JournalException e) {
+            } catch (StoreException e) {
                 assertThat(e).hasMessageContaining("was busy");
                 return Optional.empty();
             }
@@ -246,7 +246,7 @@ final class LeaseTest {
                     postgres.cut(address);
                     return List.of();
                 }))
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining("cannot be reached");
         assertThat(journal.lease().isHeld()).isFalse();
         journal.giveBack();
@@ -267,7 +267,7 @@ final class LeaseTest {
         assertThat(catchThrowable(journal.inbox()::kept))
                 .satisfiesAnyOf(
                         thrown -> assertThat(thrown).isNull(),
-                        thrown -> assertThat(thrown).isInstanceOf(JournalException.class));
+                        thrown -> assertThat(thrown).isInstanceOf(StoreException.class));
         assertThat(journal.lease().isHeld()).isTrue();
     }
 
@@ -332,7 +332,7 @@ final class LeaseTest {
     void a_statement_that_takes_longer_than_the_server_allows_is_not_told_as_a_server_that_is_away() {
         var fault = new SQLException("canceling statement due to statement timeout", "57014");
         assertThat(PostgresqlFault.of(address, fault))
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining("took longer over one statement than its server may");
     }
 

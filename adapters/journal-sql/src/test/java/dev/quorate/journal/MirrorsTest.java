@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -45,7 +45,7 @@ final class MirrorsTest {
         var body = codec.write(RUN, 1, alone);
         var damaged = body.substring(0, body.length() - 1) + ",\"mirrors\":null}";
         assertThatThrownBy(() -> codec.read(RUN, 1, damaged))
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining("the field mirrors does not hold");
     }
 }

@@ -3,7 +3,7 @@ package dev.quorate.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -52,7 +52,7 @@ final class NoSpaceTest {
                 assertThat(journal.verify(Optional.empty())).isInstanceOf(Verification.Whole.class);
                 journal.append(RUN, found.size(), Instant.EPOCH, new RunEvent.Recovered("with room again"));
                 events = found.size() + 1L;
-            } catch (JournalException e) {
+            } catch (StoreException e) {
                 throw new AssertionError("not opened after " + blocks + " blocks", e);
             }
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.io.RandomAccessFile;
@@ -190,7 +190,7 @@ final class OpeningTest {
     }
 
     private AbstractThrowableAssert<?, ? extends Throwable> refused() {
-        return assertThatThrownBy(() -> SqliteJournal.open(file)).isInstanceOf(JournalException.class);
+        return assertThatThrownBy(() -> SqliteJournal.open(file)).isInstanceOf(StoreException.class);
     }
 
     private void sql(String statement) throws Exception {

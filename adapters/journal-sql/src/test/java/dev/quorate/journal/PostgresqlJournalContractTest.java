@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.contract.JournalContract;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,12 +19,12 @@ final class PostgresqlJournalContractTest extends JournalContract {
     }
 
     @Override
-    protected Journal journal() {
+    protected AuditRecord journal() {
         return bot.opened();
     }
 
     @Override
-    protected Journal reopened(Journal old) {
+    protected AuditRecord reopened(AuditRecord old) {
         return bot.opened();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -38,7 +38,7 @@ final class ReadingTest {
                 var reader = SqliteJournal.openForReading(file)) {
             bot.append(Appender.RUN, 0, Instant.EPOCH, new EventSamples(1).proposed());
             assertThatThrownBy(() -> reader.append(Appender.RUN, 1, Instant.EPOCH, new RunEvent.Resumed("grace")))
-                    .isInstanceOf(JournalException.class)
+                    .isInstanceOf(StoreException.class)
                     .hasMessageContaining("opened for reading only");
         }
     }
@@ -58,7 +58,7 @@ final class ReadingTest {
     void a_record_that_is_not_there_is_not_made() {
         var file = directory.resolve("journal.db");
         assertThatThrownBy(() -> SqliteJournal.openForReading(file))
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessage("there is no store " + file);
         assertThat(file).doesNotExist();
     }

@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
@@ -49,7 +49,7 @@ final class ScheduledBot implements AutoCloseable {
             var journal = leading.get();
             journal.lease().renew();
             return step(schedule, journal);
-        } catch (JournalException _) {
+        } catch (StoreException _) {
             leading = Optional.empty();
             forget();
             return Duration.ZERO;

@@ -22,9 +22,9 @@ class SightingFilesTest {
 
     @Test
     void the_last_one_is_known_to_the_next_bot() {
-        SightingFiles.below(folder).keep(LAB, SEEN);
+        SightingFiles.below(folder).save(LAB, SEEN);
         var later = new Sighting(SEEN.cluster(), 42, 299, SEEN.at().plusSeconds(1));
-        SightingFiles.below(folder).keep(LAB, later);
+        SightingFiles.below(folder).save(LAB, later);
         assertThat(SightingFiles.below(folder).last(LAB)).contains(later);
         assertThat(SightingFiles.below(folder).last(new ClusterName("other"))).isEmpty();
     }
@@ -32,7 +32,7 @@ class SightingFilesTest {
     @Test
     void a_file_that_says_something_else_says_nothing() throws IOException {
         var files = SightingFiles.below(folder);
-        files.keep(LAB, SEEN);
+        files.save(LAB, SEEN);
         Files.writeString(folder.resolve("seen/lab.txt"), "41");
         assertThat(files.last(LAB)).isEmpty();
     }
@@ -42,7 +42,7 @@ class SightingFilesTest {
     void a_folder_that_cannot_be_written_keeps_nobody_from_anything() throws IOException {
         Files.writeString(folder.resolve("seen"), "in the way");
         var files = SightingFiles.below(folder);
-        files.keep(LAB, SEEN);
+        files.save(LAB, SEEN);
 
         assertThat(files.last(LAB)).contains(SEEN);
         assertThat(SightingFiles.below(folder).last(LAB)).isEmpty();
@@ -51,9 +51,9 @@ class SightingFilesTest {
     @Test
     void the_highest_revision_outlives_lower_ones_and_a_restart(@TempDir Path own) {
         var name = new ClusterName("prod-eu");
-        SightingFiles.below(own).keep(name, SEEN);
+        SightingFiles.below(own).save(name, SEEN);
         for (var revision = 1; revision <= 2; revision++) {
-            SightingFiles.below(own).keep(name, new Sighting(new ClusterId(7), revision, 9, SEEN.at()));
+            SightingFiles.below(own).save(name, new Sighting(new ClusterId(7), revision, 9, SEEN.at()));
         }
 
         assertThat(SightingFiles.below(own).highest(name)).contains(SEEN);

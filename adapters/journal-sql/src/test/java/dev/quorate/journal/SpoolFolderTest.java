@@ -27,7 +27,7 @@ final class SpoolFolderTest {
     private Path own;
 
     private final AtomicBoolean isShort = new AtomicBoolean();
-    private final Disk disk = () -> new Disk.Room("here", isShort.get() ? 0 : 100L << 30, 100L << 30);
+    private final Disk disk = () -> new Disk.Space("here", isShort.get() ? 0 : 100L << 30, 100L << 30);
 
     @Test
     void slices_are_whole_lines_after_each_other_with_their_hashes() throws IOException {
@@ -95,9 +95,9 @@ final class SpoolFolderTest {
     @Test
     void where_no_file_can_be_made_lines_are_counted() throws IOException {
         var file = Files.writeString(own.resolve("host-logs"), "no folder");
-        try (var writing = SpoolFolder.below(own, disk).create(RUN)) {
-            writing.add("one");
-            assertThat(writing.cutSlice().left()).isEqualTo(1);
+        try (var outputFile = SpoolFolder.below(own, disk).create(RUN)) {
+            outputFile.add("one");
+            assertThat(outputFile.cutSlice().left()).isEqualTo(1);
         }
         assertThat(file).hasContent("no folder");
     }

@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.contract.InboxContract;
-import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.store.Inbox;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.contract.JournalContract;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,13 +14,13 @@ final class SqliteJournalContractTest extends JournalContract {
     private SqliteJournal journal;
 
     @Override
-    protected Journal journal() {
+    protected AuditRecord journal() {
         journal = SqliteJournal.open(directory.resolve("journal.db"));
         return journal;
     }
 
     @Override
-    protected Journal reopened(Journal old) {
+    protected AuditRecord reopened(AuditRecord old) {
         journal.close();
         return journal();
     }

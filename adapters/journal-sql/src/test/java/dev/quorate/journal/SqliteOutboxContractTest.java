@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.contract.OutboxContract;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

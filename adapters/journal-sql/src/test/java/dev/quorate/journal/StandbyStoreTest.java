@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Outbox;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -151,14 +151,18 @@ final class StandbyStoreTest {
                         () -> store.outbox().markDelivered("slack", List.of(), Map.of()),
                         () -> store.outbox().keepNewest("console", 1)))
                 .allSatisfy(change -> assertThatThrownBy(change::run)
-                        .isInstanceOf(JournalException.class)
+                        .isInstanceOf(StoreException.class)
                         .hasMessageStartingWith("this bot stands by, so it writes nothing of a run"));
         assertThat(leading.entries(RUN)).hasSize(1);
         assertThat(leading.inbox().kept()).hasSize(1);
     }
 
-    private static Incoming delivery(String id) {
-        return new Incoming(
-                new People.Account("slack", "U024BE7LH"), PLACE, "status", Incoming.Manner.ADDRESSED, Optional.of(id));
+    private static IncomingMessage delivery(String id) {
+        return new IncomingMessage(
+                new People.Account("slack", "U024BE7LH"),
+                PLACE,
+                "status",
+                IncomingMessage.Addressing.ADDRESSED,
+                Optional.of(id));
     }
 }

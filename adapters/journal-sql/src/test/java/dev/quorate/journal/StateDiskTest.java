@@ -3,7 +3,7 @@ package dev.quorate.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,22 +15,22 @@ final class StateDiskTest {
     @Test
     void the_disk_of_a_journal_is_that_of_its_directory() {
         try (var journal = SqliteJournal.open(directory.resolve("journal.db"))) {
-            var room = journal.store().disk().room();
-            assertThat(room.where()).isEqualTo(directory.toString());
-            assertThat(room.freeBytes()).isPositive().isLessThanOrEqualTo(room.totalBytes());
+            var space = journal.store().disk().space();
+            assertThat(space.where()).isEqualTo(directory.toString());
+            assertThat(space.freeBytes()).isPositive().isLessThanOrEqualTo(space.totalBytes());
         }
     }
 
     /// /proc has no free blocks.
     @Test
     void a_file_system_without_room_is_short() {
-        assertThat(new StateDisk(Path.of("/proc")).room().isShort()).isTrue();
+        assertThat(new StateDisk(Path.of("/proc")).space().isLow()).isTrue();
     }
 
     @Test
     void a_directory_that_is_gone_is_named() {
-        assertThatThrownBy(() -> new StateDisk(directory.resolve("gone")).room())
-                .isInstanceOf(JournalException.class)
+        assertThatThrownBy(() -> new StateDisk(directory.resolve("gone")).space())
+                .isInstanceOf(StoreException.class)
                 .hasMessage("The free space in " + directory.resolve("gone") + " cannot be told; look with df");
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
@@ -51,7 +51,7 @@ final class StoreAudit {
 
     /// A power cut damages nothing: refusing such a store would be wrong, too.
     private End refused(StorageFault fault, Exception e) {
-        return !fault.crash() && SqlFault.of(file, e) instanceof JournalException ? End.REFUSED : End.UNDETECTED;
+        return !fault.crash() && SqlFault.of(file, e) instanceof StoreException ? End.REFUSED : End.UNDETECTED;
     }
 
     private End afterCrash(Connection connection, int held) throws SQLException {

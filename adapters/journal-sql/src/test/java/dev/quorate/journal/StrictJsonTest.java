@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import org.junit.jupiter.api.Test;
 
 final class StrictJsonTest {
@@ -27,7 +27,7 @@ final class StrictJsonTest {
     @Test
     void what_else_is_missing_is_an_error() {
         assertThatThrownBy(() -> outboxEntries.read("letter 1", "{\"kind\":\"broken\",\"run\":\"\"}"))
-                .isInstanceOf(Journal.JournalException.class)
+                .isInstanceOf(AuditRecord.StoreException.class)
                 .hasMessageContaining("letter 1");
     }
 }

@@ -3,8 +3,8 @@ package dev.quorate.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.OutboxEntry;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
 import java.nio.file.Path;
 import java.sql.DriverManager;

@@ -9,7 +9,7 @@ import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +53,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
             Clock clock) {
         this.dialect = dialect;
         this.clock = clock;
-        steady = clock.steady();
+        steady = clock.monotonic();
         context = new DeliveryContext<>(
                 api,
                 store.outbox(),

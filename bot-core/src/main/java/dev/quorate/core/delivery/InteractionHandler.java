@@ -3,7 +3,7 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatRenderer;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -19,7 +19,7 @@ public record InteractionHandler<M>(
     static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     @Override
-    public void handle(Incoming incoming) {
+    public void handle(IncomingMessage incoming) {
         if (incoming.delivery()
                 .filter(id -> id.matches("(click|cmd|view|form)/.*"))
                 .isEmpty()) {
@@ -37,7 +37,7 @@ public record InteractionHandler<M>(
     }
 
     /// Waits for the store as long as it takes.
-    public void handleBlocking(Incoming incoming) {
+    public void handleBlocking(IncomingMessage incoming) {
         try {
             handler.handle(incoming);
         } catch (RuntimeException e) {

@@ -5,7 +5,7 @@ import dev.quorate.core.delivery.channel.ChannelSender;
 import dev.quorate.core.delivery.channel.DeliveryContext;
 import dev.quorate.core.delivery.channel.PictureSender;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;

@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.Place;
 import java.time.Instant;
 import java.util.List;

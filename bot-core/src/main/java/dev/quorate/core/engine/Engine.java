@@ -36,11 +36,11 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Entrance;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.SignInLinks;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.question.StateLine;
 import dev.quorate.core.recording.CheckpointSender;
 import dev.quorate.core.recording.EndpointChooser;
@@ -209,8 +209,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// Lets `page` give out links. Without this call it says that the page is off.
-    public void connect(Entrance entrance) {
-        page.enable(entrance);
+    public void connect(SignInLinks signInLinks) {
+        page.enable(signInLinks);
     }
 
     /// Reads the audit record, reports the state of open runs in their rooms, handles any `stop` sent in the
@@ -218,7 +218,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// in order of arrival and before anything new. Chats must start listening only afterwards.
     public void recover(RecordContinuity continuity) {
         watch.resumeIncidents();
-        var left = new ArrayList<Incoming>();
+        var left = new ArrayList<IncomingMessage>();
         runResumer.resumeAll(continuity, () -> {
             left.addAll(deliveries.recoverUnfinished(
                     incoming -> dispatch.replayPolicy(incoming, continuity), dispatch::isMissedStop));
@@ -269,7 +269,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     @Override
-    public void handle(Incoming typed) {
+    public void handle(IncomingMessage typed) {
         var incoming = typed.withText(PasswordMasker.mask(typed.text()));
         switch (throttle.admit(incoming, notifier.isLive(incoming.place()))) {
             case MessageThrottle.No(var word) -> word.ifPresent(refusal -> refuseThrottled(incoming, refusal));
@@ -288,7 +288,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         }
     }
 
-    private void refuseThrottled(Incoming incoming, Refusal refusal) {
+    private void refuseThrottled(IncomingMessage incoming, Refusal refusal) {
         LOG.warn("{} says too much at once; not all of it is heard", incoming.account());
         threads.execute(() -> notifier.refuseToAsker(incoming, refusal));
     }
@@ -325,7 +325,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     public SequencedMap<String, List<Card>> overview(People.Account account) {
         var clusters = new LinkedHashMap<String, List<Card>>();
         rooms.queues().stream()
-                .filter(queue -> people.whois(account).isPresent()
+                .filter(queue -> people.findByAccount(account).isPresent()
                         && queue.roomIn(account.chat()).isPresent())
                 .forEach(queue -> clusters.put(
                         queue.name().value(),
@@ -391,7 +391,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         }
     }
 
-    private void answer(Incoming incoming) {
+    private void answer(IncomingMessage incoming) {
         try {
             if (goingDown.get()) {
                 deferUntilRestart(incoming);
@@ -403,7 +403,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.error("the record failed while answering", e);
             deliveries.markFailed(incoming);
             notifier.reportFailure(
@@ -415,7 +415,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// During shutdown, a delivered message stays stored and is answered after the restart. Any other is dropped.
-    private void deferUntilRestart(Incoming incoming) {
+    private void deferUntilRestart(IncomingMessage incoming) {
         if (incoming.delivery().isEmpty()) {
             notifier.refuseToAsker(
                     incoming, new Refusal("I did nothing.", "I am shutting down.", "Say it again when I am back."));

@@ -6,8 +6,8 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
-import dev.quorate.core.port.Store;
-import dev.quorate.core.port.Witness;
+import dev.quorate.core.port.store.CheckpointRecipients;
+import dev.quorate.core.port.store.Store;
 import java.util.List;
 
 /// Everything the engine needs, supplied by the code that wires the bot.
@@ -17,7 +17,7 @@ public record EngineParts(
         ApprovalPolicy policy,
         People people,
         Store store,
-        Witness witness,
+        CheckpointRecipients witness,
         Clock clock,
         RateLimit rateLimit) {
     /// Uses the standard rate limit.
@@ -27,9 +27,9 @@ public record EngineParts(
             ApprovalPolicy policy,
             People people,
             Store store,
-            Witness witness,
+            CheckpointRecipients recipients,
             Clock clock) {
-        this(clusters, runbooks, policy, people, store, witness, clock, RateLimit.standard());
+        this(clusters, runbooks, policy, people, store, recipients, clock, RateLimit.standard());
     }
 
     public EngineParts {
@@ -45,6 +45,6 @@ public record EngineParts(
             People people,
             Store store,
             Clock clock) {
-        this(clusters, runbooks, policy, people, store, Witness.NOBODY, clock);
+        this(clusters, runbooks, policy, people, store, CheckpointRecipients.NOBODY, clock);
     }
 }

@@ -3,10 +3,10 @@ package dev.quorate.core.engine;
 import dev.quorate.core.intake.MessageThrottle;
 import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.Inbox;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +27,7 @@ public final class StandbyChatHandler implements MessageHandler {
 
     /// Throws StoreException if the message cannot be stored. The chat then delivers it again.
     @Override
-    public void handle(Incoming incoming) {
+    public void handle(IncomingMessage incoming) {
         switch (throttle.admit(incoming, false)) {
             case MessageThrottle.No(var word) ->
                 word.ifPresent(_ -> LOG.warn("{} says too much at once; not all of it is kept", incoming.account()));

@@ -10,11 +10,11 @@ import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -49,7 +49,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
     }
 
     @Override
-    public void handle(Incoming incoming) {
+    public void handle(IncomingMessage incoming) {
         switch (throttle.admit(incoming, true)) {
             case MessageThrottle.No(var word) -> word.ifPresent(refusal -> refuse(incoming, refusal));
             case MessageThrottle.Yes _ when leader.get().isPresent() -> storeForLeader(incoming);
@@ -60,7 +60,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
     }
 
     /// Posts the note to the room: in the thread it would be mistaken for the answer, which the next leader gives.
-    private void storeForNextLeader(Incoming incoming) {
+    private void storeForNextLeader(IncomingMessage incoming) {
         if (storeForLeader(incoming)) {
             chat.tell(
                     new Place(incoming.place().room(), "announcement"),
@@ -69,9 +69,9 @@ public final class StandbyConsoleHandler implements MessageHandler {
         }
     }
 
-    private boolean storeForLeader(Incoming incoming) {
+    private boolean storeForLeader(IncomingMessage incoming) {
         var delivery = incoming.place().thread();
-        var kept = new Incoming(
+        var kept = new IncomingMessage(
                 incoming.account(),
                 incoming.place(),
                 PasswordMasker.mask(incoming.text()),
@@ -82,7 +82,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
                 throw new IllegalStateException("two things were said in the thread " + delivery);
             }
             return true;
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             chat.tell(
                     incoming.place(),
                     new Notice.Broken(
@@ -100,7 +100,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
                 "Say it again in 30 seconds. By then one bot is active, unless the database is down.");
     }
 
-    private void refuse(Incoming incoming, Refusal refusal) {
+    private void refuse(IncomingMessage incoming, Refusal refusal) {
         chat.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
     }
 }

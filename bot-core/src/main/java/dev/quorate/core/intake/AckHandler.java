@@ -7,7 +7,7 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.watch.Watch;
@@ -20,14 +20,14 @@ import java.util.stream.Stream;
 public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, Watch watch) {
     private static final int MOST_OFFERED = 5;
 
-    void answer(Incoming incoming, ParsedCommand.Ack ack) {
+    void answer(IncomingMessage incoming, ParsedCommand.Ack ack) {
         var meant = findIncidents(incoming, ack);
         // People also say `ack` to each other.
-        if (incoming.manner() == Incoming.Manner.OVERHEARD
+        if (incoming.manner() == IncomingMessage.Addressing.OVERHEARD
                 && (meant.isEmpty() || (ack.isBare() && meant.stream().noneMatch(AckHandler::waitsForAck)))) {
             return;
         }
-        var person = people.whois(incoming.account());
+        var person = people.findByAccount(incoming.account());
         if (person.isEmpty()) {
             notifier.refuse(incoming, CommandRefusals.unknownAccount(incoming.account()));
         } else if (ack.cluster().isPresent()
@@ -41,7 +41,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
     }
 
     /// Of the open incidents that fit, those that wait for an `ack` are meant, if there are any.
-    private List<Incident> findIncidents(Incoming incoming, ParsedCommand.Ack ack) {
+    private List<Incident> findIncidents(IncomingMessage incoming, ParsedCommand.Ack ack) {
         var open = watch.incidents().recent().stream()
                 .filter(incident -> incident.isOpen() && rooms.mayShow(incoming, incident))
                 .filter(incident -> ack.cluster().stream().allMatch(name -> isAbout(incident, name.value())))
@@ -60,7 +60,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
         return !incident.calls().isEmpty() && !incident.isAcknowledged();
     }
 
-    private void askWhichIncident(Incoming incoming, List<Incident> several) {
+    private void askWhichIncident(IncomingMessage incoming, List<Incident> several) {
         var offered = several.reversed().stream().limit(MOST_OFFERED).toList();
         var lines = offered.stream()
                 .map(incident -> "Say `" + ackCommand(incident) + "` for: " + incident.latestHeadline())
@@ -76,7 +76,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
         return "ack " + incident.id().shortId();
     }
 
-    private void acknowledge(Incoming incoming, String person, ParsedCommand.Ack ack, List<Incident> meant) {
+    private void acknowledge(IncomingMessage incoming, String person, ParsedCommand.Ack ack, List<Incident> meant) {
         var event = new IncidentEvent.Acknowledged(
                 person, incoming.account().toString(), ack.note().orElse(""));
         if (event.note().isEmpty() && !meant.isEmpty() && meant.stream().allMatch(one -> isTakenBy(person, one))) {

@@ -18,7 +18,7 @@ import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.UpgradeInspector;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
@@ -47,7 +47,7 @@ public record BotQuestionHandler(
         PageLinkHandler page,
         IncidentLookup incidents) {
 
-    void answer(Incoming incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
+    void answer(IncomingMessage incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
         switch (question.kind()) {
             case HELP -> notifier.answerAsker(incoming, grammar.help(question.word()));
             case WHOAMI -> notifier.answerAsker(incoming, whoami(incoming.account()));
@@ -56,7 +56,7 @@ public record BotQuestionHandler(
 
             case HISTORY -> answerHistory(incoming, question);
             case APPROVERS -> {
-                var everybody = people.whois(incoming.account()).map(_ -> people.all());
+                var everybody = people.findByAccount(incoming.account()).map(_ -> people.all());
                 notifier.answerAsker(incoming, ApproversText.of(policy, rooms.clusters(incoming), everybody));
             }
             case PAGE -> page.answer(incoming);
@@ -64,12 +64,13 @@ public record BotQuestionHandler(
         }
     }
 
-    private void tellRoom(Incoming incoming, String text, List<Instant> times) {
+    private void tellRoom(IncomingMessage incoming, String text, List<Instant> times) {
         notifier.tell(incoming.place(), new Notice.Answered(text), times);
     }
 
     /// Answers `describeRuns` or `answerBrief` for the named cluster, or for all that are bound to this room.
-    private void answerStatus(Incoming incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
+    private void answerStatus(IncomingMessage incoming, ParsedCommand.BotQuestion question)
+            throws InterruptedException {
         if (question.cluster().isPresent()
                 && rooms.findCluster(incoming, question.cluster()) instanceof RoomDirectory.NotFound(var refusal)) {
             notifier.refuseInRoom(incoming, refusal);
@@ -94,7 +95,7 @@ public record BotQuestionHandler(
         }
     }
 
-    private void answerHistory(Incoming incoming, ParsedCommand.BotQuestion question) {
+    private void answerHistory(IncomingMessage incoming, ParsedCommand.BotQuestion question) {
         switch (rooms.findCluster(incoming, question.cluster())) {
             case RoomDirectory.NotFound(var refusal) ->
                 notifier.tellWithButtons(
@@ -111,7 +112,8 @@ public record BotQuestionHandler(
         }
     }
 
-    private void answerUpgrade(Incoming incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
+    private void answerUpgrade(IncomingMessage incoming, ParsedCommand.BotQuestion question)
+            throws InterruptedException {
         var to = Release.of(question.word());
         if (to.isEmpty()) {
             var why = "`" + question.word() + "` is not a version of etcd.";
@@ -131,7 +133,7 @@ public record BotQuestionHandler(
     }
 
     private String whoami(People.Account account) {
-        return people.whois(account)
+        return people.findByAccount(account)
                 .map(person -> account + " is " + person.name() + describeGroups(person))
                 .orElseGet(() -> CommandRefusals.unknownAccount(account).text());
     }
@@ -142,7 +144,7 @@ public record BotQuestionHandler(
                 : ", of " + person.groups().stream().sorted().collect(Collectors.joining(", "));
     }
 
-    private String describeClusters(Incoming incoming) {
+    private String describeClusters(IncomingMessage incoming) {
         var here = rooms.queuesFor(incoming);
         return here.isEmpty()
                 ? "No cluster is bound to this room. Add `" + incoming.place().room()
@@ -207,7 +209,7 @@ public record BotQuestionHandler(
     }
 
     /// Summarizes this room's open runs, or the named run, for somebody who joins late.
-    private void answerBrief(Incoming incoming, List<Progress> runs, List<RunQueue> here) {
+    private void answerBrief(IncomingMessage incoming, List<Progress> runs, List<RunQueue> here) {
         var remarks = watchRemarks(here);
         var texts = new StringJoiner("\n\n")
                 .setEmptyValue(describeRuns(List.of(), here) + (remarks.isEmpty() ? " " : remarks + "\n")

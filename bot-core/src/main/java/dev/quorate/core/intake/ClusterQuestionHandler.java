@@ -16,7 +16,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.question.RecoverySource;
 import dev.quorate.core.recording.Notifier;
@@ -34,9 +34,9 @@ public record ClusterQuestionHandler(
         UnaryOperator<ClusterState> addPast,
         Clock clock) {
 
-    void answer(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion) throws InterruptedException {
+    void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion clusterQuestion) throws InterruptedException {
         if (clusterQuestion.question().isConfidential()
-                && people.whois(incoming.account()).isEmpty()) {
+                && people.findByAccount(incoming.account()).isEmpty()) {
             var unknown = CommandRefusals.unknownAccount(incoming.account());
             notifier.refuseToAsker(
                     incoming,
@@ -54,7 +54,7 @@ public record ClusterQuestionHandler(
         }
     }
 
-    private void answer(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion, ClusterPorts cluster)
+    private void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion clusterQuestion, ClusterPorts cluster)
             throws InterruptedException {
         var question = clusterQuestion.question();
         var seen = observer.observe(cluster, new Purpose.Answer(List.of(), addPast), question.details());
@@ -79,8 +79,8 @@ public record ClusterQuestionHandler(
         }
     }
 
-    private void sendReport(Incoming incoming, Question question, Report report, ClusterState seen) {
-        var allowed = people.whois(incoming.account()).isPresent() ? report : report.withoutLogs();
+    private void sendReport(IncomingMessage incoming, Question question, Report report, ClusterState seen) {
+        var allowed = people.findByAccount(incoming.account()).isPresent() ? report : report.withoutLogs();
         var buttons = rooms.clusters(incoming).size() > 1
                 ? allowed.buttons().stream()
                         .map(command -> command + " on " + seen.name())
@@ -99,12 +99,13 @@ public record ClusterQuestionHandler(
     }
 
     /// No chat shows a file to only one person of a room.
-    private Notice toPrivateNotice(Incoming incoming, Report report) {
-        var takesFile = incoming.manner() == Incoming.Manner.PRIVATE || notifier.isLive(incoming.place());
+    private Notice toPrivateNotice(IncomingMessage incoming, Report report) {
+        var takesFile = incoming.manner() == IncomingMessage.Addressing.PRIVATE || notifier.isLive(incoming.place());
         return new Notice.Reported("", takesFile ? report : report.withoutFile(), Notice.Audience.ASKER);
     }
 
-    private List<CommandButton> buttonsPerCluster(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion) {
+    private List<CommandButton> buttonsPerCluster(
+            IncomingMessage incoming, ParsedCommand.ClusterQuestion clusterQuestion) {
         var words = clusterQuestion.question().phrase().head()
                 + clusterQuestion.member().map(member -> " " + member).orElse("");
         return rooms.buttonsPerCluster(incoming, words);

@@ -2,8 +2,8 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.runner.ApproverVerifier;
 import java.util.Optional;
@@ -27,20 +27,20 @@ public record CommandDispatcher(
         AckHandler acks) {
     private static final Logger LOG = LoggerFactory.getLogger(CommandDispatcher.class);
 
-    public ReplayPolicy replayPolicy(Incoming incoming) {
+    public ReplayPolicy replayPolicy(IncomingMessage incoming) {
         return ReplayPolicy.of(guide.grammar(), incoming);
     }
 
     /// For a message that was stored before the start. In an older copy of the store, its sender may have changed
     /// their mind since. So an approval counts only if the store is certainly the newest.
-    public ReplayPolicy replayPolicy(Incoming incoming, RecordContinuity continuity) {
+    public ReplayPolicy replayPolicy(IncomingMessage incoming, RecordContinuity continuity) {
         return continuity != RecordContinuity.UNBROKEN && parse(incoming) instanceof ParsedCommand.Approve
                 ? ReplayPolicy.AT_ONCE_ONLY
                 : replayPolicy(incoming);
     }
 
     /// Checks whether the message is a `stop` for a run that is in progress and that nobody has stopped yet.
-    public boolean stopsRun(Incoming incoming) {
+    public boolean stopsRun(IncomingMessage incoming) {
         return parse(incoming) instanceof ParsedCommand.RunControl control
                 && control.order() == ParsedCommand.RunAction.STOP
                 && runControl.isStillRunning(incoming, control);
@@ -48,18 +48,18 @@ public record CommandDispatcher(
 
     /// Like `stopsRun`, if the audit record shows neither that the interrupted stop arrived nor that another
     /// command applies.
-    public boolean isMissedStop(Incoming incoming) {
+    public boolean isMissedStop(IncomingMessage incoming) {
         return stopsRun(incoming)
                 && parse(incoming) instanceof ParsedCommand.RunControl control
                 && !runControl.hasLaterCommand(incoming, control);
     }
 
-    private ParsedCommand parse(Incoming incoming) {
+    private ParsedCommand parse(IncomingMessage incoming) {
         return CommandGuide.parse(guide.grammar(), incoming);
     }
 
     /// Throws a StoreException if the audit record fails. It is then unknown how much was done.
-    public void answer(Incoming incoming) throws InterruptedException {
+    public void answer(IncomingMessage incoming) throws InterruptedException {
         try {
             var meant = guide.interpret(incoming);
             if (meant.isEmpty()) {
@@ -72,7 +72,7 @@ public record CommandDispatcher(
             } else {
                 dispatch(incoming, parsed);
             }
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             throw e;
         } catch (RuntimeException e) {
             LOG.error("a bug while answering", e);
@@ -86,7 +86,7 @@ public record CommandDispatcher(
     }
 
     /// Votes and commands to a run do their own account lookup. `stop` gets none, because it must be quick.
-    private Optional<Refusal> refusalFor(Incoming incoming, ParsedCommand parsed) {
+    private Optional<Refusal> refusalFor(IncomingMessage incoming, ParsedCommand parsed) {
         return switch (parsed) {
             case ParsedCommand.BotQuestion _,
                     ParsedCommand.ClusterQuestion _,
@@ -107,14 +107,14 @@ public record CommandDispatcher(
         };
     }
 
-    private void dispatch(Incoming incoming, ParsedCommand parsed) throws InterruptedException {
+    private void dispatch(IncomingMessage incoming, ParsedCommand parsed) throws InterruptedException {
         switch (parsed) {
             case ParsedCommand.NotUnderstood strange -> guide.answer(incoming, strange);
             case ParsedCommand.Objection objection -> guide.answer(incoming, objection);
             case ParsedCommand.BotQuestion(var kind, _, var word)
             when kind == ParsedCommand.QuestionKind.HELP
                     && word.isEmpty()
-                    && incoming.manner() != Incoming.Manner.PRIVATE -> guide.answerHelp(incoming);
+                    && incoming.manner() != IncomingMessage.Addressing.PRIVATE -> guide.answerHelp(incoming);
             case ParsedCommand.BotQuestion question -> botQuestions.answer(incoming, question);
             case ParsedCommand.ClusterQuestion clusterQuestion -> clusterQuestions.answer(incoming, clusterQuestion);
             case ParsedCommand.PlanRequest planRequest -> planRequests.handle(incoming, planRequest);

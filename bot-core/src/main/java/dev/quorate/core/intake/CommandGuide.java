@@ -13,7 +13,7 @@ import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Progress;
@@ -32,22 +32,22 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
     private static final int FEW = 3;
 
     /// Parses a message. One that is only overheard must use the exact grammar.
-    static ParsedCommand parse(Grammar grammar, Incoming incoming) {
+    static ParsedCommand parse(Grammar grammar, IncomingMessage incoming) {
         var line = toOneLine(incoming);
-        return incoming.manner() == Incoming.Manner.OVERHEARD
+        return incoming.manner() == IncomingMessage.Addressing.OVERHEARD
                 ? grammar.parse(line)
                 : FreeTextParser.parseCommand(grammar, line);
     }
 
-    private static String toOneLine(Incoming incoming) {
+    private static String toOneLine(IncomingMessage incoming) {
         return TextEscaper.escapeLine(incoming.text().replaceAll("[\\r\\n\\u00a0]+", " "));
     }
 
     /// Returns what the message asks of the bot, or empty if it is talk among people.
-    Optional<ParsedCommand> interpret(Incoming incoming) {
+    Optional<ParsedCommand> interpret(IncomingMessage incoming) {
         var parsed = parseAskAgain(incoming).orElseGet(() -> parse(grammar, incoming));
         var freeTextParser = new FreeTextParser(grammar, knownNames(incoming));
-        if (incoming.manner() == Incoming.Manner.OVERHEARD) {
+        if (incoming.manner() == IncomingMessage.Addressing.OVERHEARD) {
             return freeTextParser
                     .findOverheardObjection(parsed, incoming.text())
                     .filter(objection ->
@@ -60,7 +60,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
     }
 
     /// `ask again PLAN` repeats that plan's request, with the sender as the new asker.
-    private Optional<ParsedCommand> parseAskAgain(Incoming incoming) {
+    private Optional<ParsedCommand> parseAskAgain(IncomingMessage incoming) {
         return InformalDecision.AGAIN
                 .matchPlanId(incoming.text())
                 .flatMap(digest -> recorder.findNewestRun(digest, rooms.clusters(incoming)))
@@ -69,7 +69,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                         ask.runbook(), Optional.of(ask.cluster()), ask.slots(), ask.reason(), false));
     }
 
-    private KnownNames knownNames(Incoming incoming) {
+    private KnownNames knownNames(IncomingMessage incoming) {
         return new KnownNames(
                 rooms.clusters(incoming),
                 rooms.queuesFor(incoming).stream()
@@ -97,14 +97,14 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
     }
 
     /// Whether these words may be meant to stop a run. Silence would look like acceptance, also if they are overheard.
-    private boolean mayMeanStop(Incoming incoming) {
+    private boolean mayMeanStop(IncomingMessage incoming) {
         return Stream.of(InformalDecision.HALT, InformalDecision.TAKE_BACK)
                         .anyMatch(decision ->
                                 decision.matchPlanId(incoming.text()).isPresent())
                 && openRuns(incoming).anyMatch(run -> run.state() == RunState.RUNNING);
     }
 
-    void answerHelp(Incoming incoming) {
+    void answerHelp(IncomingMessage incoming) {
         var text =
                 "If something is wrong, say `diagnose`. You can also paste an alert, an error or an etcdctl command.\n"
                         + grammar.help("");
@@ -112,7 +112,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                 incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER), suggestButtons(incoming));
     }
 
-    void answer(Incoming incoming, ParsedCommand.NotUnderstood parsed) {
+    void answer(IncomingMessage incoming, ParsedCommand.NotUnderstood parsed) {
         // Advice names members and plans, which a room that cannot be trusted must not learn.
         var doubt = notifier.refusalFor(incoming.place());
         if (doubt.isPresent()) {
@@ -131,7 +131,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
     }
 
     /// Names the open plans, and the command that ends each. It advises nothing else for a host.
-    void answer(Incoming incoming, ParsedCommand.Objection objection) {
+    void answer(IncomingMessage incoming, ParsedCommand.Objection objection) {
         var concerned = findConcernedRuns(incoming, objection).toList();
         var lines = (concerned.isEmpty() ? openRuns(incoming) : concerned.stream())
                 .map(run -> howToEnd(incoming, run))
@@ -156,7 +156,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
     }
 
     /// The open plans with a step on a host that the objection names, or all if it names none.
-    private Stream<Progress> findConcernedRuns(Incoming incoming, ParsedCommand.Objection objection) {
+    private Stream<Progress> findConcernedRuns(IncomingMessage incoming, ParsedCommand.Objection objection) {
         return openRuns(incoming)
                 .filter(run -> objection.hosts().isEmpty()
                         || run.plan().steps().stream()
@@ -165,7 +165,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                                 .anyMatch(host -> objection.hosts().contains(host.toLowerCase(Locale.ROOT))));
     }
 
-    private Refusal adviceFor(Incoming incoming, InformalDecision decision, String plan) {
+    private Refusal adviceFor(IncomingMessage incoming, InformalDecision decision, String plan) {
         return switch (decision) {
             case YES ->
                 adviseOnEach(
@@ -197,14 +197,14 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         };
     }
 
-    private static String howToApprove(Incoming incoming, Progress run) {
+    private static String howToApprove(IncomingMessage incoming, Progress run) {
         return isAsker(incoming, run)
                 ? "Your plan " + run.digest().brief() + " " + run.request().describeNeededVotes(run.votes()) + "."
                 : suggestCommand(ApprovalDecision.approveCommand(run.request(), run.votes()), run);
     }
 
     /// A typed `abort` asks for no confirmation, so the advice says what it would undo.
-    private static String howToEnd(Incoming incoming, Progress run) {
+    private static String howToEnd(IncomingMessage incoming, Progress run) {
         var plan = run.digest().brief();
         if (run.state() == RunState.WAITING) {
             return suggestCommand(isAsker(incoming, run) ? "withdraw " + plan : "deny " + plan + " because ...", run);
@@ -229,7 +229,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                 : "Plan " + plan + " has halted already. It stays halted until somebody gives an order.";
     }
 
-    private static String howToContinue(Incoming incoming, Progress run) {
+    private static String howToContinue(IncomingMessage incoming, Progress run) {
         var plan = run.digest().brief();
         return run.state() == RunState.WAITING
                 ? howToApprove(incoming, run)
@@ -246,7 +246,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                 .map(choice -> choice + " " + run.digest().brief());
     }
 
-    private static boolean isAsker(Incoming incoming, Progress run) {
+    private static boolean isAsker(IncomingMessage incoming, Progress run) {
         return run.request().origin().accounts().contains(incoming.account().toString());
     }
 
@@ -264,7 +264,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
     }
 
     /// The few questions that help most at this moment.
-    private List<CommandButton> suggestButtons(Incoming incoming) {
+    private List<CommandButton> suggestButtons(IncomingMessage incoming) {
         var clusters = rooms.clusters(incoming);
         var ofRuns = openRuns(incoming)
                 .limit(1)
@@ -281,12 +281,12 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                 .toList());
     }
 
-    private Stream<Progress> openRuns(Incoming incoming) {
+    private Stream<Progress> openRuns(IncomingMessage incoming) {
         return rooms.clusters(incoming).stream().flatMap(cluster -> recorder.openRuns(cluster).stream());
     }
 
     /// `plan` is the beginning of a digest, or empty for all.
-    private Stream<Progress> openRuns(Incoming incoming, String plan) {
+    private Stream<Progress> openRuns(IncomingMessage incoming, String plan) {
         return openRuns(incoming).filter(run -> run.digest().hex().startsWith(plan));
     }
 }

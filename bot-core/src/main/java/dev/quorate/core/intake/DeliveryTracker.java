@@ -3,8 +3,8 @@ package dev.quorate.core.intake;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.recording.Notifier;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +19,9 @@ public final class DeliveryTracker {
     private final Inbox inbox;
     private final Notifier notifier;
     private final Clock clock;
-    private final Set<Incoming> failed = ConcurrentHashMap.newKeySet();
+    private final Set<IncomingMessage> failed = ConcurrentHashMap.newKeySet();
     /// Messages that were started once and must be started again.
-    private final Set<Incoming> again = ConcurrentHashMap.newKeySet();
+    private final Set<IncomingMessage> again = ConcurrentHashMap.newKeySet();
 
     public DeliveryTracker(Inbox inbox, Notifier notifier, Clock clock) {
         this.inbox = inbox;
@@ -30,23 +30,23 @@ public final class DeliveryTracker {
     }
 
     /// Stores the message durably and returns whether to answer it. Throws StoreException if it cannot be stored.
-    public boolean storeIfNew(Incoming incoming) {
+    public boolean storeIfNew(IncomingMessage incoming) {
         return incoming.delivery().isEmpty() || inbox.add(incoming, clock.now());
     }
 
     /// Claims the message. Returns true if no bot has started it, or if it must be answered again.
-    public boolean claim(Incoming incoming) {
+    public boolean claim(IncomingMessage incoming) {
         return incoming.delivery().isEmpty() || again.remove(incoming) || inbox.claim(incoming);
     }
 
-    public void markDone(Incoming incoming) {
+    public void markDone(IncomingMessage incoming) {
         if (incoming.delivery().isPresent()) {
             inbox.markDone(incoming);
         }
     }
 
     /// Notes that the store failed during this message. Its sender has been notified.
-    public void markFailed(Incoming incoming) {
+    public void markFailed(IncomingMessage incoming) {
         if (incoming.delivery().isPresent()) {
             failed.add(incoming);
         }
@@ -55,7 +55,7 @@ public final class DeliveryTracker {
     /// Returns stored messages that no bot has started, whichever bot stored them. After a store failure, returns
     /// only those that were not started and are not AT_ONCE_ONLY. The rest are closed, and the next startup does
     /// not report them.
-    public synchronized List<Incoming> takeUnclaimed(Function<Incoming, ReplayPolicy> policy) {
+    public synchronized List<IncomingMessage> takeUnclaimed(Function<IncomingMessage, ReplayPolicy> policy) {
         var kept = new ArrayList<>(inbox.kept());
         for (var one : List.copyOf(failed)) {
             if (!kept.contains(one) || policy.apply(one) == ReplayPolicy.AT_ONCE_ONLY) {
@@ -72,8 +72,9 @@ public final class DeliveryTracker {
     /// surprised. Every `stop` is returned, even an interrupted one if it was `missed`.
     ///
     /// - `missed`: whether the message is a stop for a run that continues unaware of it
-    public List<Incoming> recoverUnfinished(Function<Incoming, ReplayPolicy> policy, Predicate<Incoming> missed) {
-        var back = new ArrayList<Incoming>();
+    public List<IncomingMessage> recoverUnfinished(
+            Function<IncomingMessage, ReplayPolicy> policy, Predicate<IncomingMessage> missed) {
+        var back = new ArrayList<IncomingMessage>();
         for (var one : inbox.unfinished(clock.now())) {
             var incoming = one.incoming();
             var still = policy.apply(incoming);
@@ -91,19 +92,19 @@ public final class DeliveryTracker {
         return back;
     }
 
-    private boolean isShared(Incoming incoming) {
+    private boolean isShared(IncomingMessage incoming) {
         return notifier.isShared(incoming.place());
     }
 
     /// Reports an interrupted answer. A script that waits at a terminal can see that it was not answered.
-    private void reportInterrupted(Incoming incoming) {
+    private void reportInterrupted(IncomingMessage incoming) {
         var words = "I was interrupted while I answered `" + TextEscaper.escapeLine(incoming.text())
                 + "`. Ask `status`, and say it again if it is not listed.";
         finishWith(incoming, isShared(incoming) ? new Notice.Broken("", words) : new Notice.Answered(words));
     }
 
     /// Marks the message as started first, so that a crash here does not cause a second refusal.
-    private void reject(Incoming incoming) {
+    private void reject(IncomingMessage incoming) {
         if (inbox.claim(incoming)) {
             finishWith(
                     incoming,
@@ -114,7 +115,7 @@ public final class DeliveryTracker {
         }
     }
 
-    private void finishWith(Incoming incoming, Notice word) {
+    private void finishWith(IncomingMessage incoming, Notice word) {
         notifier.tell(incoming.place(), word);
         inbox.markDone(incoming);
     }

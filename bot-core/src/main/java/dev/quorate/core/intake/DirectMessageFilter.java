@@ -2,7 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 public record DirectMessageFilter(RoomDirectory rooms, People people) {
 
     /// Returns why this message is not answered here.
-    Optional<Refusal> findObjection(Incoming incoming, ParsedCommand parsed) {
-        if (incoming.manner() != Incoming.Manner.PRIVATE || isForEverybody(parsed)) {
+    Optional<Refusal> findObjection(IncomingMessage incoming, ParsedCommand parsed) {
+        if (incoming.manner() != IncomingMessage.Addressing.PRIVATE || isForEverybody(parsed)) {
             return Optional.empty();
         }
-        if (people.whois(incoming.account()).isEmpty()) {
+        if (people.findByAccount(incoming.account()).isEmpty()) {
             return Optional.of(CommandRefusals.unknownAccount(incoming.account()));
         }
         return isQuestion(parsed) ? Optional.empty() : Optional.of(redirectToRoom(incoming));
@@ -44,7 +44,7 @@ public record DirectMessageFilter(RoomDirectory rooms, People people) {
         };
     }
 
-    private Refusal redirectToRoom(Incoming incoming) {
+    private Refusal redirectToRoom(IncomingMessage incoming) {
         var chat = incoming.place().chat();
         var known = rooms.queuesFor(incoming).stream()
                 .map(queue -> queue.name() + " in " + queue.roomIn(chat).orElseThrow())

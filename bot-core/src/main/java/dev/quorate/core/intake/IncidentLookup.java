@@ -5,8 +5,8 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.HistoryText;
 import dev.quorate.core.notice.IncidentSummary;
-import dev.quorate.core.port.IncidentJournal;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.recording.RunRecorder;
 import java.util.Comparator;
 import java.util.List;
@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the incidents of the audit record that a room may see.
-public record IncidentLookup(IncidentJournal incidents, RoomDirectory rooms, RunRecorder recorder) {
+public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunRecorder recorder) {
 
     /// The newest of a cluster, with those in which the bot could not reach the room's clusters.
-    List<IncidentSummary> listNewest(Incoming incoming, ClusterName cluster) {
+    List<IncidentSummary> listNewest(IncomingMessage incoming, ClusterName cluster) {
         return Stream.of(cluster.value(), "")
-                .flatMap(name -> incidents.of(name).stream().limit(HistoryText.MOST_INCIDENTS))
+                .flatMap(name -> incidents.ofCluster(name).stream().limit(HistoryText.MOST_INCIDENTS))
                 .map(this::read)
                 .filter(incident -> rooms.mayShow(incoming, incident))
                 .sorted(Comparator.comparing(
@@ -30,7 +30,7 @@ public record IncidentLookup(IncidentJournal incidents, RoomDirectory rooms, Run
                 .toList();
     }
 
-    Optional<IncidentSummary> findById(Incoming incoming, String word) {
+    Optional<IncidentSummary> findById(IncomingMessage incoming, String word) {
         return incidents.all().stream()
                 .filter(id -> id.matches(word))
                 .map(this::read)

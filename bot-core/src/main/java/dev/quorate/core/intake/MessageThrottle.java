@@ -3,7 +3,7 @@ package dev.quorate.core.intake;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,15 +48,17 @@ public final class MessageThrottle {
     }
 
     /// `waits`: the sender is waiting for an answer and must be notified of every refusal.
-    public Admission admit(Incoming incoming, boolean waits) {
+    public Admission admit(IncomingMessage incoming, boolean waits) {
         var account = incoming.account();
         return admit(
-                people.whois(account).map(person -> "person " + person.name()).orElseGet(() -> "account " + account),
+                people.findByAccount(account)
+                        .map(person -> "person " + person.name())
+                        .orElseGet(() -> "account " + account),
                 waits);
     }
 
     private synchronized Admission admit(String who, boolean waits) {
-        var now = clock.steady().now();
+        var now = clock.monotonic().now();
         var before = used.computeIfAbsent(
                 who, _ -> new Used(new RateLimiter(rateLimit.each(), rateLimit.atOnce()), Optional.empty()));
         if (before.limiter().tryTake(now)) {

@@ -3,9 +3,9 @@ package dev.quorate.core.intake;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Entrance;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.runner.ApproverVerifier;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public final class PageLinkHandler {
     private final People people;
     private final ApproverVerifier accounts;
     private final Notifier notifier;
-    private volatile Optional<Entrance> entrance = Optional.empty();
+    private volatile Optional<SignInLinks> entrance = Optional.empty();
 
     public PageLinkHandler(RoomDirectory rooms, People people, ApproverVerifier accounts, Notifier notifier) {
         this.rooms = rooms;
@@ -26,17 +26,17 @@ public final class PageLinkHandler {
         this.notifier = notifier;
     }
 
-    public void enable(Entrance page) {
+    public void enable(SignInLinks page) {
         entrance = Optional.of(page);
     }
 
-    void answer(Incoming incoming) {
+    void answer(IncomingMessage incoming) {
         var reply = findObjection(incoming).<Notice>map(Notice.Refused::new).or(() -> sendLink(incoming));
         reply.ifPresent(notice -> notifier.tell(incoming.place(), notice));
     }
 
-    private Optional<Refusal> findObjection(Incoming incoming) {
-        if (people.whois(incoming.account()).isEmpty()) {
+    private Optional<Refusal> findObjection(IncomingMessage incoming) {
+        if (people.findByAccount(incoming.account()).isEmpty()) {
             return Optional.of(CommandRefusals.unknownAccount(incoming.account()));
         }
         if (entrance.isEmpty()) {
@@ -53,11 +53,11 @@ public final class PageLinkHandler {
     }
 
     /// Returns what is left to say where the person asked.
-    private Optional<Notice> sendLink(Incoming incoming) {
-        var url =
-                entrance.orElseThrow().link(incoming.account(), incoming.place().room());
-        var words = "This link shows you the clusters of this room. It works once, within " + Entrance.VALID.toMinutes()
-                + " minutes. Do not pass it on.";
+    private Optional<Notice> sendLink(IncomingMessage incoming) {
+        var url = entrance.orElseThrow()
+                .createLink(incoming.account(), incoming.place().room());
+        var words = "This link shows you the clusters of this room. It works once, within "
+                + SignInLinks.VALID.toMinutes() + " minutes. Do not pass it on.";
         return notifier.chatAt(incoming.place())
                 .flatMap(chat ->
                         chat.sendPrivateLink(incoming.place(), words, new MessageLayout.Link("Open the page", url)));

@@ -19,9 +19,9 @@ import dev.quorate.core.planning.EarlierDenials;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RequestPlanner;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
@@ -55,8 +55,8 @@ public record PlanRequestHandler(
         Store store,
         Clock clock) {
 
-    void handle(Incoming incoming, ParsedCommand.PlanRequest planRequest) throws InterruptedException {
-        var person = people.whois(incoming.account());
+    void handle(IncomingMessage incoming, ParsedCommand.PlanRequest planRequest) throws InterruptedException {
+        var person = people.findByAccount(incoming.account());
         if (person.isEmpty() && !planRequest.preview()) {
             notifier.refuseToAsker(incoming, CommandRefusals.unknownAccount(incoming.account()));
             return;
@@ -68,7 +68,7 @@ public record PlanRequestHandler(
     }
 
     private void handle(
-            Incoming incoming, ParsedCommand.PlanRequest planRequest, Optional<Person> person, RunQueue queue)
+            IncomingMessage incoming, ParsedCommand.PlanRequest planRequest, Optional<Person> person, RunQueue queue)
             throws InterruptedException {
         var taken = planRequest.preview() ? Optional.<Refusal>empty() : queue.whyCannotStart();
         if (taken.isPresent()) {
@@ -92,7 +92,7 @@ public record PlanRequestHandler(
     /// Gets the snapshot that the request names, before the cluster is observed. A stranger's preview fetches
     /// nothing. A script takes the first answer for the last, so it is told no progress.
     private SnapshotProvider.Result obtainSnapshot(
-            Incoming incoming, ParsedCommand.PlanRequest planRequest, ClusterName cluster, boolean isKnown)
+            IncomingMessage incoming, ParsedCommand.PlanRequest planRequest, ClusterName cluster, boolean isKnown)
             throws InterruptedException {
         if (!(planRequest.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)) || !isKnown) {
             return new SnapshotProvider.Ready(List.of());
@@ -104,7 +104,7 @@ public record PlanRequestHandler(
         });
     }
 
-    private synchronized void propose(Incoming incoming, Plan plan, RunQueue queue) {
+    private synchronized void propose(IncomingMessage incoming, Plan plan, RunQueue queue) {
         recorder.openRuns(queue.name()).stream()
                 .filter(run -> run.state() == RunState.WAITING
                         && run.request().isOpen(clock.now())
@@ -127,7 +127,7 @@ public record PlanRequestHandler(
     }
 
     private void explainRefusal(
-            Incoming incoming, Refusal refusal, RunQueue queue, ClusterState observed, boolean mayReadLogs) {
+            IncomingMessage incoming, Refusal refusal, RunQueue queue, ClusterState observed, boolean mayReadLogs) {
 
         var seen = OpenRuns.addTo(observed, recorder);
         var advisor = new Advisor(planning.forAdvice(queue.cluster(), clock, Purpose.Effort.LIGHT), seen);
@@ -157,7 +157,7 @@ public record PlanRequestHandler(
         return planner.plan(planRequest, asker, seen, withPast);
     }
 
-    private void preview(Incoming incoming, Plan plan) {
+    private void preview(IncomingMessage incoming, Plan plan) {
         var proposed = new Entry(
                 new RunId("preview"),
                 1,
@@ -170,13 +170,13 @@ public record PlanRequestHandler(
     }
 
     /// Leaves out chats that are not connected, so that the audit record does not claim that they showed the plan.
-    private List<Place> mirrorPlaces(RunQueue queue, Incoming incoming) {
+    private List<Place> mirrorPlaces(RunQueue queue, IncomingMessage incoming) {
         return queue.mirrorPlaces(incoming.place()).stream()
                 .filter(notifier::hasChatFor)
                 .toList();
     }
 
-    private Request toRequest(Plan plan, Incoming incoming) {
+    private Request toRequest(Plan plan, IncomingMessage incoming) {
 
         var accounts = Stream.concat(
                         Stream.of(incoming.account()),

@@ -18,7 +18,7 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
@@ -44,8 +44,8 @@ public record QuietHandler(
         Quiets quiets,
         Clock clock) {
 
-    void answer(Incoming incoming, ParsedCommand.Quiet quiet) {
-        var person = people.whois(incoming.account());
+    void answer(IncomingMessage incoming, ParsedCommand.Quiet quiet) {
+        var person = people.findByAccount(incoming.account());
         if (person.isEmpty()) {
             notifier.refuse(incoming, CommandRefusals.unknownAccount(incoming.account()));
             return;
@@ -80,7 +80,7 @@ public record QuietHandler(
         return Optional.of(CommandRefusals.nothingDone(why, instead));
     }
 
-    private void setQuiet(Incoming incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet) {
+    private void setQuiet(IncomingMessage incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet) {
         var cluster = queue.name();
         var now = clock.now();
         var until = now.plus(quiet.time());

@@ -7,7 +7,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Drift;
@@ -20,7 +20,7 @@ import java.util.List;
 /// same waiting time and the same criteria.
 public record RecheckHandler(RoomDirectory rooms, RunRecorder recorder, Notifier notifier, Clock clock) {
 
-    void recheck(Incoming incoming, String plan) throws InterruptedException {
+    void recheck(IncomingMessage incoming, String plan) throws InterruptedException {
         var here = recorder.findOpenRuns(plan, rooms.clusters(incoming));
         if (here.size() != 1) {
             notifier.refuse(incoming, CommandRefusals.unknownPlan("I did not recheck anything.", plan, here.size()));

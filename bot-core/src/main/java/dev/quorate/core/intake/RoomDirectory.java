@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.runner.RunQueue;
 import java.util.Collection;
@@ -43,9 +43,9 @@ public final class RoomDirectory {
     }
 
     /// Returns the room's clusters. A private message covers every cluster that has a room in that chat.
-    List<RunQueue> queuesFor(Incoming incoming) {
+    List<RunQueue> queuesFor(IncomingMessage incoming) {
         var place = incoming.place();
-        return incoming.manner() == Incoming.Manner.PRIVATE
+        return incoming.manner() == IncomingMessage.Addressing.PRIVATE
                 ? queues.values().stream()
                         .filter(queue -> queue.roomIn(place.chat()).isPresent())
                         .toList()
@@ -59,26 +59,26 @@ public final class RoomDirectory {
                 .toList();
     }
 
-    List<ClusterName> clusters(Incoming incoming) {
+    List<ClusterName> clusters(IncomingMessage incoming) {
         return queuesFor(incoming).stream().map(RunQueue::name).toList();
     }
 
     /// Returns the room's cluster with this name, if any, or all of its clusters if no name was given.
-    List<RunQueue> queuesFor(Incoming incoming, Optional<ClusterName> named) {
+    List<RunQueue> queuesFor(IncomingMessage incoming, Optional<ClusterName> named) {
         return queuesFor(incoming).stream()
                 .filter(queue -> named.isEmpty() || named.get().means(queue.name()))
                 .toList();
     }
 
     /// An incident of the bot's own network belongs to the one room that was told of it.
-    boolean mayShow(Incoming incoming, Incident incident) {
+    boolean mayShow(IncomingMessage incoming, Incident incident) {
         var opened = incident.opened();
         return opened.cluster().isEmpty()
                 ? opened.rooms().contains(incoming.place().room())
                 : clusters(incoming).contains(new ClusterName(opened.cluster()));
     }
 
-    Lookup findCluster(Incoming incoming, Optional<ClusterName> named) {
+    Lookup findCluster(IncomingMessage incoming, Optional<ClusterName> named) {
         var place = incoming.place();
         var here = queuesFor(incoming);
         if (here.isEmpty()) {
@@ -98,7 +98,7 @@ public final class RoomDirectory {
     }
 
     /// The same question for each cluster of the room, as far as a row of buttons goes.
-    List<CommandButton> buttonsPerCluster(Incoming incoming, String question) {
+    List<CommandButton> buttonsPerCluster(IncomingMessage incoming, String question) {
         return CommandButton.forCommands(clusters(incoming).stream()
                 .limit(MOST_BUTTONS)
                 .map(name -> question + " on " + name)

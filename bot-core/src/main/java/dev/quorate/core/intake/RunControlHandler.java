@@ -7,7 +7,7 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
@@ -58,16 +58,16 @@ public final class RunControlHandler {
         this.clock = clock;
     }
 
-    void handle(Incoming incoming, ParsedCommand.RunControl control) throws InterruptedException {
+    void handle(IncomingMessage incoming, ParsedCommand.RunControl control) throws InterruptedException {
         var number = received.incrementAndGet();
         handle(incoming, control, number, refusalFor(incoming, control));
     }
 
     /// Looks up the account, outside of the lock. A stop needs no lookup: it must be quick, and does no harm.
-    private Optional<Refusal> refusalFor(Incoming incoming, ParsedCommand.RunControl control) {
+    private Optional<Refusal> refusalFor(IncomingMessage incoming, ParsedCommand.RunControl control) {
         return control.order() == ParsedCommand.RunAction.STOP
                 ? Optional.empty()
-                : people.whois(incoming.account())
+                : people.findByAccount(incoming.account())
                         .flatMap(_ -> approvers
                                 .refusalFor(incoming.account(), incoming.place())
                                 .or(() -> refuseIfUnreadable(incoming, control)))
@@ -75,7 +75,7 @@ public final class RunControlHandler {
     }
 
     /// Before the first change these commands count as consent to the plan, so the sender must be able to read it.
-    private Optional<Refusal> refuseIfUnreadable(Incoming incoming, ParsedCommand.RunControl control) {
+    private Optional<Refusal> refuseIfUnreadable(IncomingMessage incoming, ParsedCommand.RunControl control) {
         var word = commandWord(control.order());
         return control.order() != ParsedCommand.RunAction.ABORT
                         && findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
@@ -90,10 +90,10 @@ public final class RunControlHandler {
     }
 
     private synchronized void handle(
-            Incoming incoming, ParsedCommand.RunControl control, long number, Optional<Refusal> doubt)
+            IncomingMessage incoming, ParsedCommand.RunControl control, long number, Optional<Refusal> doubt)
             throws InterruptedException {
         // A stop does no harm and must not wait until somebody has left their sudo shell.
-        var person = people.whois(
+        var person = people.findByAccount(
                 control.order() == ParsedCommand.RunAction.STOP
                         ? incoming.account().withoutLogin()
                         : incoming.account());
@@ -122,7 +122,7 @@ public final class RunControlHandler {
     }
 
     /// Checks whether the addressed run is running and has no pending stop on record.
-    boolean isStillRunning(Incoming incoming, ParsedCommand.RunControl control) {
+    boolean isStillRunning(IncomingMessage incoming, ParsedCommand.RunControl control) {
         return findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
                 && queue.activeRun()
                         .filter(run -> run.state() == RunState.RUNNING && !run.stopAsked())
@@ -130,8 +130,8 @@ public final class RunControlHandler {
     }
 
     /// Checks whether the run's record has a stop from this person, or a command that may have come after it.
-    boolean hasLaterCommand(Incoming incoming, ParsedCommand.RunControl control) {
-        var name = people.whois(incoming.account()).map(Person::name);
+    boolean hasLaterCommand(IncomingMessage incoming, ParsedCommand.RunControl control) {
+        var name = people.findByAccount(incoming.account()).map(Person::name);
         return findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
                 && queue.activeRun().stream()
                         .flatMap(run -> recorder.entries(run.run()).stream())
@@ -151,7 +151,7 @@ public final class RunControlHandler {
     /// Finds the cluster that a command is for. A named plan selects only the cluster that it holds: a button on an
     /// old card means that card's run. A bare `stop` goes to the room's only run, because it does no harm. Other
     /// bare commands do not, because they may have been meant for a run that has just ended.
-    private RoomDirectory.Lookup findQueue(Incoming incoming, ParsedCommand.RunControl control) {
+    private RoomDirectory.Lookup findQueue(IncomingMessage incoming, ParsedCommand.RunControl control) {
         var held = findBusyQueues(incoming, control);
         if (held.size() == 1 && (control.plan().isPresent() || control.order() == ParsedCommand.RunAction.STOP)) {
             return new RoomDirectory.Found(held.getFirst());
@@ -166,7 +166,7 @@ public final class RunControlHandler {
                 .orElseGet(() -> rooms.findCluster(incoming, control.cluster()));
     }
 
-    private List<RunQueue> findBusyQueues(Incoming incoming, ParsedCommand.RunControl control) {
+    private List<RunQueue> findBusyQueues(IncomingMessage incoming, ParsedCommand.RunControl control) {
         return rooms.queuesFor(incoming, control.cluster()).stream()
                 .filter(queue -> queue.activeRun()
                         .filter(run -> control.plan().stream().allMatch(run.digest()::startsWith))
@@ -214,7 +214,7 @@ public final class RunControlHandler {
     }
 
     private static Optional<Refusal> refuseSharedLogin(
-            Progress run, ParsedCommand.RunAction action, Person person, Incoming incoming) {
+            Progress run, ParsedCommand.RunAction action, Person person, IncomingMessage incoming) {
         var account = incoming.account().toString();
         return isConsent(action)
                 ? ApprovalEligibility.refuseSharedLogin(
@@ -236,7 +236,7 @@ public final class RunControlHandler {
     }
 
     private void carryOut(
-            Incoming incoming, RunQueue queue, Progress run, ParsedCommand.RunAction action, Person person)
+            IncomingMessage incoming, RunQueue queue, Progress run, ParsedCommand.RunAction action, Person person)
             throws InterruptedException {
         var account = incoming.account().toString();
         var event = switch (action) {

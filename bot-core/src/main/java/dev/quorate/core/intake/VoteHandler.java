@@ -13,7 +13,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
@@ -42,7 +42,7 @@ public record VoteHandler(
         Clock clock) {
 
     /// Looks up people and clusters first, outside the lock, so that a slow chat or host blocks nobody.
-    void approve(Incoming incoming, ParsedCommand.Approve said) throws InterruptedException {
+    void approve(IncomingMessage incoming, ParsedCommand.Approve said) throws InterruptedException {
         var run = findWaitingPlan(incoming, said.plan());
         if (run.isPresent()) {
             var plan = run.get().plan();
@@ -53,7 +53,7 @@ public record VoteHandler(
         approve(incoming, said, facts);
     }
 
-    private synchronized void approve(Incoming incoming, ParsedCommand.Approve said, ConsentFacts facts) {
+    private synchronized void approve(IncomingMessage incoming, ParsedCommand.Approve said, ConsentFacts facts) {
         if (answerIfCounted(incoming, said.plan())) {
             return;
         }
@@ -66,8 +66,8 @@ public record VoteHandler(
         });
     }
 
-    private Optional<Progress> findWaitingPlan(Incoming incoming, String digest) {
-        var here = people.whois(incoming.account()).isEmpty()
+    private Optional<Progress> findWaitingPlan(IncomingMessage incoming, String digest) {
+        var here = people.findByAccount(incoming.account()).isEmpty()
                 ? List.<Progress>of()
                 : recorder.findOpenRuns(digest, rooms.clusters(incoming));
         return here.size() == 1 && here.getFirst().state() == RunState.WAITING
@@ -75,7 +75,7 @@ public record VoteHandler(
                 : Optional.empty();
     }
 
-    void deny(Incoming incoming, ParsedCommand.Deny said) {
+    void deny(IncomingMessage incoming, ParsedCommand.Deny said) {
         var facts = approvers.collectFacts(incoming, Optional.empty());
         withWaitingPlan(incoming, said.plan(), facts, (progress, person) -> {
             var account = incoming.account().toString();
@@ -84,7 +84,7 @@ public record VoteHandler(
         });
     }
 
-    void withdraw(Incoming incoming, ParsedCommand.Withdraw said) {
+    void withdraw(IncomingMessage incoming, ParsedCommand.Withdraw said) {
         withWaitingPlan(
                 incoming, said.plan(), approvers.collectFacts(incoming, Optional.empty()), (progress, person) -> {
                     if (!person.name().equals(progress.request().asker())) {
@@ -207,7 +207,7 @@ public record VoteHandler(
     }
 
     private synchronized void withWaitingPlan(
-            Incoming incoming, String digest, ConsentFacts facts, BiConsumer<Progress, Person> decision) {
+            IncomingMessage incoming, String digest, ConsentFacts facts, BiConsumer<Progress, Person> decision) {
         closeExpiredPlans();
         var here = recorder.findOpenRuns(digest, rooms.clusters(incoming));
         if (here.isEmpty() && answerIfOver(incoming, digest)) {
@@ -219,7 +219,7 @@ public record VoteHandler(
             return;
         }
         var progress = here.getFirst();
-        var person = people.whois(incoming.account());
+        var person = people.findByAccount(incoming.account());
         var doubt = facts.voter(incoming.account().toString()).doubt();
         if (person.isEmpty()) {
             refuse(
@@ -242,7 +242,7 @@ public record VoteHandler(
         }
     }
 
-    private boolean answerIfOver(Incoming incoming, String digest) {
+    private boolean answerIfOver(IncomingMessage incoming, String digest) {
         var over = recorder.findNewestRun(digest, rooms.clusters(incoming))
                 .filter(run -> run.state().over());
         over.ifPresent(run -> {
@@ -259,7 +259,7 @@ public record VoteHandler(
     }
 
     /// A double click, which may come after the end of a quick run. It changes nothing and is no event.
-    private boolean answerIfCounted(Incoming incoming, String digest) {
+    private boolean answerIfCounted(IncomingMessage incoming, String digest) {
         var counted = !notifier.isLive(incoming.place())
                 && recorder.findOpenRuns(digest, rooms.clusters(incoming)).stream()
                         .findFirst()
@@ -275,7 +275,7 @@ public record VoteHandler(
         return counted;
     }
 
-    private void castVote(Incoming incoming, Progress progress, Person person, Vote vote, ConsentFacts facts) {
+    private void castVote(IncomingMessage incoming, Progress progress, Person person, Vote vote, ConsentFacts facts) {
         switch (ApprovalDecision.withVote(progress.request(), progress.votes(), vote, facts, clock.now())) {
             case ApprovalDecision.NotCounted(var refusal) -> {
                 refuse(incoming, progress, person.name(), refusal);
@@ -298,7 +298,7 @@ public record VoteHandler(
         }
     }
 
-    private void startIfFree(Incoming incoming, Progress progress, Person person, Vote vote, Permit permit) {
+    private void startIfFree(IncomingMessage incoming, Progress progress, Person person, Vote vote, Permit permit) {
         var queue = rooms.findQueue(permit.plan().ask().cluster()).orElseThrow();
         var closed = whyCannotStart(queue, permit);
         if (closed.isPresent()) {
@@ -316,7 +316,7 @@ public record VoteHandler(
     }
 
     /// Confirms the vote. This comes last, so that the vote takes effect even if the confirmation fails.
-    private void confirmVote(Incoming incoming, Progress progress, Vote vote) {
+    private void confirmVote(IncomingMessage incoming, Progress progress, Vote vote) {
         if (!notifier.showsRun(progress, incoming.place())) {
             var text = "The vote of " + vote.person() + " on " + progress.digest() + " counts.";
             var plan = progress.digest().brief();
@@ -326,12 +326,12 @@ public record VoteHandler(
         }
     }
 
-    private void refuseVote(Incoming incoming, Progress progress, Person person, String why, String instead) {
+    private void refuseVote(IncomingMessage incoming, Progress progress, Person person, String why, String instead) {
         refuse(incoming, progress, person.name(), new Refusal(ApprovalEligibility.NOT_COUNTED, why, instead));
     }
 
     /// Records the refusal and also shows it where the vote was cast. If the run has ended, it is shown only there.
-    private void refuse(Incoming incoming, Progress progress, String name, Refusal refusal) {
+    private void refuse(IncomingMessage incoming, Progress progress, String name, Refusal refusal) {
         var event = new RunEvent.VoteRefused(name, incoming.account().toString(), refusal);
         if (recorder.appendIfOpen(progress.run(), event).isEmpty()
                 || !notifier.isLive(incoming.place())

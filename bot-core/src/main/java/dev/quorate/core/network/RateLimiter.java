@@ -45,7 +45,7 @@ public final class RateLimiter {
     public boolean awaitTurn(Clock clock, Duration longest) throws InterruptedException {
         Duration wait;
         synchronized (this) {
-            var now = clock.steady().now();
+            var now = clock.monotonic().now();
             wait = Duration.between(now, freeAt(now));
             if (wait.compareTo(longest) > 0) {
                 return false;

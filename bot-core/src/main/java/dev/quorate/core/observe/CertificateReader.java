@@ -30,7 +30,7 @@ record CertificateReader(ClusterReader cluster, boolean withPorts) {
                 .filter(host -> findEndpoint(host.address(), seen).isPresent() || isMemberHost(host.address(), seen))
                 .toList();
         var own = cluster.etcd()
-                .vitals(seen.endpoints().getFirst().endpoint(), Set.of(), PORT)
+                .readVitals(seen.endpoints().getFirst().endpoint(), Set.of(), PORT)
                 .credentials();
         // Only the hosts can tell a bot without a valid certificate how the cluster is.
         var callsItself = withPorts || own.expiresBefore(seen.at());
@@ -61,7 +61,7 @@ record CertificateReader(ClusterReader cluster, boolean withPorts) {
     private Contact tryHandshake(Optional<Url> port) {
         return port.filter(url -> url.scheme().equals("https"))
                 .map(url -> cluster.etcd()
-                        .vitals(url, Set.of(Vitals.Part.HANDSHAKE), PORT)
+                        .readVitals(url, Set.of(Vitals.Part.HANDSHAKE), PORT)
                         .clientPort())
                 .orElseGet(Contact.Untried::new);
     }

@@ -98,7 +98,7 @@ record DatabaseReader(ClusterReader cluster) {
     private Vitals readVitals(EndpointView view, ClusterState seen) {
         var url = view.endpoint();
         var other = view instanceof EndpointView.Answered ? Vitals.Part.KUBERNETES : Vitals.Part.CONNECTION;
-        var fresh = cluster.etcd().vitals(url, Set.of(Vitals.Part.METRICS, other), METRICS);
+        var fresh = cluster.etcd().readVitals(url, Set.of(Vitals.Part.METRICS, other), METRICS);
         var samples = fresh.samples().isEmpty() ? readMetricsUrls(url, seen) : fresh.samples();
         return seen.exam()
                 .of(url)
@@ -111,7 +111,7 @@ record DatabaseReader(ClusterReader cluster) {
     private List<Metrics> readMetricsUrls(Url endpoint, ClusterState seen) {
         return seen.unit(endpoint.address()).stream()
                 .flatMap(unit -> MetricsUrls.of(unit).reachedAt(endpoint.host()).stream())
-                .flatMap(url -> cluster.etcd().vitals(url, Set.of(Vitals.Part.METRICS), METRICS).samples().stream())
+                .flatMap(url -> cluster.etcd().readVitals(url, Set.of(Vitals.Part.METRICS), METRICS).samples().stream())
                 .toList();
     }
 
@@ -134,7 +134,7 @@ record DatabaseReader(ClusterReader cluster) {
     }
 
     private ClusterState withContents(ClusterState seen, Url endpoint, Vitals.Part part, Duration deadline) {
-        var read = cluster.etcd().vitals(endpoint, Set.of(part), deadline).contents();
+        var read = cluster.etcd().readVitals(endpoint, Set.of(part), deadline).contents();
         var known = seen.exam().of(endpoint).orElse(Vitals.NONE);
         var completed = known.holding(known.contents().completedBy(read));
         return read.equals(Contents.UNKNOWN) ? seen : withVitals(seen, List.of(Map.entry(endpoint, completed)));

@@ -113,8 +113,8 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
         var host = one.endpoint().address();
         if (one.bytes() > EtcdReader.LARGE_BYTES) {
             seen.data(host)
-                    .ifPresent(
-                            data -> hosts.ifPresent(reader -> reader.readAhead(host, data.path(), hashDeadline(one))));
+                    .ifPresent(data ->
+                            hosts.ifPresent(reader -> reader.prefetchDatabase(host, data.path(), hashDeadline(one))));
         }
     }
 

@@ -28,7 +28,7 @@ record HostDiagnosticsReader(ClusterReader cluster, Clock clock) {
         var _ = BatchRunner.mapAtOnce(
                 hosts,
                 host -> seen.host(host).orElse(null) instanceof HostView.Reached reached
-                        ? cluster.hosts().examine(reached, deadline).map(read -> diagnostics.put(host, read))
+                        ? cluster.hosts().readDiagnostics(reached, deadline).map(read -> diagnostics.put(host, read))
                         : Optional.empty());
         return diagnostics;
     }

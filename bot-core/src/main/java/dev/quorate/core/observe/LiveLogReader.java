@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.HostReader;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,24 +41,25 @@ record LiveLogReader(HostReader hosts, boolean forElection) {
     }
 
     ClusterState addHost(Address host, ClusterState seen) {
-        var read = isSilent(host, seen) ? readLiveLog(host, seen) : Optional.<LogRead.Read>empty();
+        var read = isSilent(host, seen) ? readLiveLog(host, seen) : Optional.<WalResult.Read>empty();
         return withLogEnd(seen, host, read, read);
     }
 
-    private List<Optional<LogRead.Read>> readAll(List<Address> silent, ClusterState seen) throws InterruptedException {
+    private List<Optional<WalResult.Read>> readAll(List<Address> silent, ClusterState seen)
+            throws InterruptedException {
         return silent.isEmpty() ? List.of() : BatchRunner.map(silent, host -> readLiveLog(host, seen));
     }
 
-    private Optional<LogRead.Read> readLiveLog(Address host, ClusterState seen) {
+    private Optional<WalResult.Read> readLiveLog(Address host, ClusterState seen) {
         return seen.data(host)
-                .flatMap(data -> hosts.readLogInUse(host, data.path(), READING) instanceof LogRead.Read read
+                .flatMap(data -> hosts.readLogInUse(host, data.path(), READING) instanceof WalResult.Read read
                         ? Optional.of(read)
                         : Optional.empty());
     }
 
     /// A recovery chooses its survivor by the ends of logs at rest, so without a quorum it gets only the database.
     private ClusterState withLogEnd(
-            ClusterState seen, Address host, Optional<LogRead.Read> first, Optional<LogRead.Read> second) {
+            ClusterState seen, Address host, Optional<WalResult.Read> first, Optional<WalResult.Read> second) {
         if (first.isEmpty() || second.isEmpty()) {
             return seen;
         }
@@ -69,7 +70,7 @@ record LiveLogReader(HostReader hosts, boolean forElection) {
         return StoredDataReader.updateData(seen, host, data -> data.with(end, database));
     }
 
-    private static boolean hasGrown(LogRead.Read first, LogRead.Read second) {
+    private static boolean hasGrown(WalResult.Read first, WalResult.Read second) {
         return second.end().commit() > first.end().commit()
                 || second.database().map(DatabaseEnd::revision).orElse(0L)
                         > first.database().map(DatabaseEnd::revision).orElse(Long.MAX_VALUE);

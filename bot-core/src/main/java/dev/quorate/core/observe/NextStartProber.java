@@ -197,7 +197,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
                 .flatMap(member -> seen.answeringAs(member.id()).stream().findFirst())
                 .map(view -> view.status().dbBytes() > MOST_BYTES
                         ? new StoredMembers.Unread("it is too large to read now")
-                        : cluster.etcd().members(view.endpoint(), UpgradeInspector.readDeadline(view)))
+                        : cluster.etcd().readStoredMembers(view.endpoint(), UpgradeInspector.readDeadline(view)))
                 .map(stored -> compareMembers(host, stored, health));
     }
 

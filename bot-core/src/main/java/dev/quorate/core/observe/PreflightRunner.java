@@ -93,6 +93,6 @@ public record PreflightRunner(EtcdReader etcd, HostReader hosts) {
     private void probeAdminRights(List<Trial> checks, Map<Url, Probe.Result> rights) {
         checks.stream()
                 .flatMap(check -> check.administration().stream())
-                .forEach(leader -> rights.computeIfAbsent(leader, _ -> etcd.mayAdminister(leader, ENDPOINT)));
+                .forEach(leader -> rights.computeIfAbsent(leader, _ -> etcd.probeAdminRights(leader, ENDPOINT)));
     }
 }

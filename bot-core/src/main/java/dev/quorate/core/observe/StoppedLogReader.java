@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.HostReader;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -40,7 +40,7 @@ record StoppedLogReader(HostReader hosts) {
     private Optional<HostView> readInUse(HostView view, HostView.DataDirectory data) {
         return view.unit().filter(unit -> !unit.stopped()).isPresent()
                         && hosts.readLogInUse(view.address(), data.path(), DEADLINE)
-                                instanceof LogRead.Read(var end, var database)
+                                instanceof WalResult.Read(var end, var database)
                 ? Optional.of(withData(view, data.with(Optional.of(end), database)))
                 : Optional.empty();
     }
@@ -66,10 +66,10 @@ record StoppedLogReader(HostReader hosts) {
 
     private Optional<HostView> readStoppedLog(HostView view, HostView.DataDirectory data) {
         return switch (hosts.readLog(view.address(), data.path(), DEADLINE)) {
-            case LogRead.Read(var end, var database) ->
+            case WalResult.Read(var end, var database) ->
                 Optional.of(withData(view, data.with(Optional.of(end), database)));
-            case LogRead.Damaged(_, var database) -> Optional.of(withData(view, data.damaged(database)));
-            case LogRead.NotRead _ -> Optional.empty();
+            case WalResult.Damaged(_, var database) -> Optional.of(withData(view, data.damaged(database)));
+            case WalResult.NotRead _ -> Optional.empty();
         };
     }
 

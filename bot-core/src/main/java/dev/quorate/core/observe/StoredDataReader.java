@@ -92,7 +92,8 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
                 && seen.answered().stream()
                         .filter(view -> view.endpoint().address().equals(host) && view.isServing())
                         .anyMatch(view -> copy.newest()
-                                .filter(newest -> cluster.etcd().has(newest, view.endpoint(), DEADLINE) == Shared.YES)
+                                .filter(newest ->
+                                        cluster.etcd().hasChange(newest, view.endpoint(), DEADLINE) == Shared.YES)
                                 .isPresent());
     }
 
@@ -164,7 +165,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
                 .flatMap(newest -> seen.answered().stream()
                         .filter(EndpointView.Answered::isServing)
                         .max(Comparator.comparingLong(view -> ((EndpointView.Current) view.reading()).revision()))
-                        .map(view -> stored.with(cluster.etcd().has(newest, view.endpoint(), DEADLINE))))
+                        .map(view -> stored.with(cluster.etcd().hasChange(newest, view.endpoint(), DEADLINE))))
                 .orElse(stored);
     }
 

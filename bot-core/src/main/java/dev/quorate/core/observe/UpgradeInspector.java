@@ -43,7 +43,8 @@ public record UpgradeInspector(EtcdReader etcd) {
 
     private Map<MemberId, StoredMembers> readStoredMembers(List<EndpointView.Answered> views) {
         var stored = new HashMap<MemberId, StoredMembers>();
-        views.forEach(view -> stored.put(view.status().memberId(), etcd.members(view.endpoint(), readDeadline(view))));
+        views.forEach(view ->
+                stored.put(view.status().memberId(), etcd.readStoredMembers(view.endpoint(), readDeadline(view))));
         return stored;
     }
 }

@@ -47,7 +47,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
                 .filter(view -> endpoints.contains(view.endpoint()))
                 .toList();
         return readEach(
-                views, view -> cluster.etcd().vitals(view.endpoint(), chooseParts(view, sampled, seen), AT_FIRST));
+                views, view -> cluster.etcd().readVitals(view.endpoint(), chooseParts(view, sampled, seen), AT_FIRST));
     }
 
     /// Waits until a second sample tells something, and takes it.
@@ -150,7 +150,9 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
     private Vitals withClientPort(EndpointView view, ClusterState seen) {
         var first = seen.exam().of(view.endpoint()).orElse(Vitals.NONE);
         var missing = missingParts(view, first);
-        return missing.isEmpty() ? first : first.completedBy(cluster.etcd().vitals(view.endpoint(), missing, LATER));
+        return missing.isEmpty()
+                ? first
+                : first.completedBy(cluster.etcd().readVitals(view.endpoint(), missing, LATER));
     }
 
     private static boolean isUnreachable(EndpointView view, Vitals known) {
@@ -160,7 +162,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
     private Contact tryPeerPort(EndpointView view, ClusterState seen) {
         return findPeerUrl(view, seen)
                 .map(url -> cluster.etcd()
-                        .vitals(url, Set.of(Part.HANDSHAKE), LATER)
+                        .readVitals(url, Set.of(Part.HANDSHAKE), LATER)
                         .clientPort())
                 .orElseGet(Contact.Untried::new);
     }
@@ -188,7 +190,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
                 .ifPresent(unit -> urls.addAll(MetricsUrls.of(unit).reachedAt(endpoint.host())));
         for (var url : urls) {
             var samples =
-                    cluster.etcd().vitals(url, Set.of(Part.METRICS), LATER).samples();
+                    cluster.etcd().readVitals(url, Set.of(Part.METRICS), LATER).samples();
             if (!samples.isEmpty()) {
                 return samples;
             }

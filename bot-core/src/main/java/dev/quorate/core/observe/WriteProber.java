@@ -3,9 +3,9 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 
 /// Tries a write on each member that can read through a quorum. A member that accepts no write is unhealthy. This is
@@ -22,10 +22,10 @@ record WriteProber(EtcdPort etcd) {
                         && answered.reading() instanceof EndpointView.Current current
                         && !hasNoSpaceAlarm(current)
                 ? switch (etcd.call(new EtcdCall.TryWrite(), view.endpoint(), DEADLINE)) {
-                    case Outcome.Done _ -> view;
-                    case Outcome.Refused(var why) -> asNotWritable(answered, why);
-                    case Outcome.NotNow(var why) -> asNotWritable(answered, why);
-                    case Outcome.Unknown(var why) -> asNotWritable(answered, why);
+                    case CallOutcome.Done _ -> view;
+                    case CallOutcome.Refused(var why) -> asNotWritable(answered, why);
+                    case CallOutcome.NotNow(var why) -> asNotWritable(answered, why);
+                    case CallOutcome.Unknown(var why) -> asNotWritable(answered, why);
                 }
                 : view;
     }

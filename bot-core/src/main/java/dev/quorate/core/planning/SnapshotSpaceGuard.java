@@ -9,7 +9,7 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.runner.TransferProgress;
 
 /// Checks, before anybody approves a plan, that the bot's own disk has space for the plan's first snapshot.
@@ -26,12 +26,12 @@ record SnapshotSpaceGuard(Disk disk) {
 
     private Planned requireBytes(Plan plan, long bytes) {
         try {
-            var room = disk.room();
-            if (room.freeBytes() - bytes >= room.neededBytes() / 2) {
+            var space = disk.space();
+            if (space.freeBytes() - bytes >= space.neededBytes() / 2) {
                 return plan;
             }
-            return plan.makesItAnew() ? withoutSnapshot(plan) : refuseForSpace(plan, room, bytes);
-        } catch (Journal.JournalException _) {
+            return plan.makesItAnew() ? withoutSnapshot(plan) : refuseForSpace(plan, space, bytes);
+        } catch (AuditRecord.StoreException _) {
             // The check before the run itself reports this failure.
             return plan;
         }
@@ -51,11 +51,12 @@ record SnapshotSpaceGuard(Disk disk) {
         return step.effects().needs().contains(new Need.OwnDisk());
     }
 
-    private static Refusal refuseForSpace(Plan plan, Disk.Room room, long bytes) {
+    private static Refusal refuseForSpace(Plan plan, Disk.Space space, long bytes) {
         return new Refusal(
                 "I did not plan to " + plan.title() + ".",
-                "The plan begins with a snapshot of " + (bytes >> MIB) + " MiB on my own disk, and only " + room.text()
-                        + "; my record needs " + ((room.neededBytes() / 2) >> MIB) + " MiB of them.",
+                "The plan begins with a snapshot of " + (bytes >> MIB) + " MiB on my own disk, and only "
+                        + space.describeFree() + "; my record needs " + ((space.neededBytes() / 2) >> MIB)
+                        + " MiB of them.",
                 "Make room there, for instance by moving old snapshots to another disk, then ask again.");
     }
 }

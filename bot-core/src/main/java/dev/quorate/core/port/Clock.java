@@ -22,17 +22,17 @@ public interface Clock {
 
     /// Returns a monotonic view of this clock. Its instants are only good for waiting and for comparing with each
     /// other; they are not a time of day.
-    default Clock steady() {
+    default Clock monotonic() {
         return new SteadyClock(this);
     }
 
     /// Runs `wait`, and measures how long this process was kept from running meanwhile.
-    default <T> Timed<T> timed(Supplier<T> wait) {
-        return new Timed<>(wait.get(), Duration.ZERO);
+    default <T> Measured<T> timed(Supplier<T> wait) {
+        return new Measured<>(wait.get(), Duration.ZERO);
     }
 
     /// `lost`: the time in which the process had no CPU although it needed one.
-    record Timed<T>(T result, Duration lost) {}
+    record Measured<T>(T result, Duration lost) {}
 
     /// Returns how much the timed waits of the last minute have lost. Zero on a machine that has CPU to spare.
     default Duration lostLately() {

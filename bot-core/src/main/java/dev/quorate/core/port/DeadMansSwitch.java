@@ -10,5 +10,5 @@ public interface DeadMansSwitch {
     Duration interval();
 
     /// Sends one heartbeat within a few seconds, or throws. The exception's message holds no secret.
-    void feed() throws IOException, InterruptedException;
+    void sendHeartbeat() throws IOException, InterruptedException;
 }

@@ -3,14 +3,14 @@ package dev.quorate.core.port;
 /// The disk on which the bot keeps what it must not lose: its audit record and the snapshots of the clusters.
 public interface Disk {
     /// For a bot that keeps nothing on a disk.
-    Disk ENDLESS = () -> new Room("memory", Long.MAX_VALUE, Long.MAX_VALUE);
+    Disk ENDLESS = () -> new Space("memory", Long.MAX_VALUE, Long.MAX_VALUE);
 
     /// Returns the current disk space. Throws StoreException if it is unavailable; nothing is started then either.
-    Room room();
+    Space space();
 
     /// - `where`: the directory, as shown to people
     /// - `freeBytes`: the space available to us; `totalBytes`: the size of the whole file system
-    record Room(String where, long freeBytes, long totalBytes) {
+    record Space(String where, long freeBytes, long totalBytes) {
         private static final long LEAST = 512L << 20;
         private static final long MOST = 4L << 30;
         private static final int TWENTIETH = 20;
@@ -21,15 +21,15 @@ public interface Disk {
             return Math.clamp(totalBytes / TWENTIETH, LEAST, MOST);
         }
 
-        public boolean isShort() {
+        public boolean isLow() {
             return freeBytes < neededBytes();
         }
 
-        public String text() {
+        public String describeFree() {
             return (freeBytes >> 20) + " MiB of " + (totalBytes >> 20) + " MiB are free in " + where;
         }
 
-        public String needed() {
+        public String describeNeeded() {
             return (neededBytes() >> 20) + " MiB";
         }
     }

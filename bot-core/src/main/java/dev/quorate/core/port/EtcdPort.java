@@ -6,5 +6,5 @@ import java.time.Duration;
 /// One cluster's whole etcd API, for whoever carries out an approved plan. Everybody else takes an [EtcdReader].
 public interface EtcdPort extends SnapshotReader {
     /// Makes the call once. An error that does not prove that nothing happened is Unknown.
-    Outcome call(EtcdCall call, Url via, Duration deadline);
+    CallOutcome call(EtcdCall call, Url via, Duration deadline);
 }

@@ -25,7 +25,7 @@ public interface EtcdReader {
 
     /// Like `observe`, for callers that poll every few seconds. It may keep its connection, and puts nothing into
     /// etcd's log while no alarm is raised.
-    EndpointView glance(Url endpoint, Duration deadline);
+    EndpointView poll(Url endpoint, Duration deadline);
 
     /// Runs the listener whenever the other side breaks or closes a connection that `poll` keeps. It must not
     /// block, and replaces the one before. A reader that keeps no connections never runs it.
@@ -38,19 +38,19 @@ public interface EtcdReader {
 
     /// Checks whether the member at this endpoint has exactly this change in its history. Changes nothing, never
     /// throws because of the endpoint, and returns within the deadline.
-    Shared has(StoredChange change, Url endpoint, Duration deadline);
+    Shared hasChange(StoredChange change, Url endpoint, Duration deadline);
 
     /// Returns the members stored in this member's database, read from a fresh snapshot that is not kept. It changes
     /// nothing, but the member reads its whole database. Never throws because of the endpoint; returns within the
     /// deadline.
-    StoredMembers members(Url endpoint, Duration deadline);
+    StoredMembers readStoredMembers(Url endpoint, Duration deadline);
 
     /// Tries whether etcd lets the bot change its members. Changes nothing, and returns within the deadline.
-    Probe.Result mayAdminister(Url endpoint, Duration deadline);
+    Probe.Result probeAdminRights(Url endpoint, Duration deadline);
 
     /// Reads these parts of what only a diagnosis needs. Changes nothing, never throws because of the endpoint, and
     /// returns within the deadline, without the parts that took longer.
-    Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline);
+    Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline);
 
     /// The snapshots of this cluster in the state directory that were complete and verified, the newest first.
     List<Snapshot> snapshots();

@@ -25,8 +25,8 @@ public interface ForwardingEtcdReader extends EtcdReader {
     }
 
     @Override
-    default EndpointView glance(Url endpoint, Duration deadline) {
-        return etcd().glance(endpoint, deadline);
+    default EndpointView poll(Url endpoint, Duration deadline) {
+        return etcd().poll(endpoint, deadline);
     }
 
     @Override
@@ -40,23 +40,23 @@ public interface ForwardingEtcdReader extends EtcdReader {
     }
 
     @Override
-    default Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return etcd().has(change, endpoint, deadline);
+    default Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
+        return etcd().hasChange(change, endpoint, deadline);
     }
 
     @Override
-    default StoredMembers members(Url endpoint, Duration deadline) {
-        return etcd().members(endpoint, deadline);
+    default StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
+        return etcd().readStoredMembers(endpoint, deadline);
     }
 
     @Override
-    default Probe.Result mayAdminister(Url endpoint, Duration deadline) {
-        return etcd().mayAdminister(endpoint, deadline);
+    default Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
+        return etcd().probeAdminRights(endpoint, deadline);
     }
 
     @Override
-    default Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return etcd().vitals(endpoint, parts, deadline);
+    default Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return etcd().readVitals(endpoint, parts, deadline);
     }
 
     @Override

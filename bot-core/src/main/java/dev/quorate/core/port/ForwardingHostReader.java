@@ -27,8 +27,8 @@ public interface ForwardingHostReader extends HostReader {
     }
 
     @Override
-    default Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
-        return hosts().examine(host, deadline);
+    default Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
+        return hosts().readDiagnostics(host, deadline);
     }
 
     @Override
@@ -38,17 +38,17 @@ public interface ForwardingHostReader extends HostReader {
     }
 
     @Override
-    default void reachAs(Address name, Address configured) {
-        hosts().reachAs(name, configured);
+    default void addAlias(Address name, Address configured) {
+        hosts().addAlias(name, configured);
     }
 
     @Override
-    default LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+    default WalResult readLog(Address host, String dataDirectory, Duration deadline) {
         return hosts().readLog(host, dataDirectory, deadline);
     }
 
     @Override
-    default LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    default WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return hosts().readLogInUse(host, dataDirectory, deadline);
     }
 
@@ -63,8 +63,8 @@ public interface ForwardingHostReader extends HostReader {
     }
 
     @Override
-    default void readAhead(Address host, String dataDirectory, Duration deadline) {
-        hosts().readAhead(host, dataDirectory, deadline);
+    default void prefetchDatabase(Address host, String dataDirectory, Duration deadline) {
+        hosts().prefetchDatabase(host, dataDirectory, deadline);
     }
 
     @Override
@@ -73,7 +73,7 @@ public interface ForwardingHostReader extends HostReader {
     }
 
     @Override
-    default Following follow(Address host, String unit, Consumer<String> line) {
-        return hosts().follow(host, unit, line);
+    default JournalTail followJournal(Address host, String unit, Consumer<String> line) {
+        return hosts().followJournal(host, unit, line);
     }
 }

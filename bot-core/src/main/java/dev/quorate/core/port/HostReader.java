@@ -25,7 +25,7 @@ public interface HostReader {
 
     /// Reads in one SSH session what may explain a fault of the etcd in this view. Changes nothing, never throws
     /// because of the host, and returns within the deadline; empty if the host did not answer.
-    Optional<HostExam> examine(HostView.Reached host, Duration deadline);
+    Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline);
 
     /// Reads the certificate files of the etcd that this observation found. It calls `peers` from there with a new
     /// peer certificate, and with `callsItself` that etcd's own ports. Empty if the host did not answer within the
@@ -36,15 +36,15 @@ public interface HostReader {
     }
 
     /// From now on, reaches the host `name` by dialing `configured`, with the login and the pinned key of that one.
-    void reachAs(Address name, Address configured);
+    void addAlias(Address name, Address configured);
 
     /// Reads where the log in this data directory ends. Returns NotRead if a process is running the member.
     /// Changes nothing, never throws because of the host, and returns within the deadline.
-    LogRead readLog(Address host, String dataDirectory, Duration deadline);
+    WalResult readLog(Address host, String dataDirectory, Duration deadline);
 
     /// Like `readLog`, for a log that a process may be writing, such as that of a running but unresponsive member.
     /// Entries that are just being written may be missing.
-    LogRead readLogInUse(Address host, String dataDirectory, Duration deadline);
+    WalResult readLogInUse(Address host, String dataDirectory, Duration deadline);
 
     /// Checks whether the log in this data directory, which may be in use, has committed this very entry. UNKNOWN if
     /// it cannot be read or does not cover that index.
@@ -55,7 +55,7 @@ public interface HostReader {
 
     /// Has the host read a member's database into its page cache. Changes nothing; a failure only costs time
     /// later.
-    void readAhead(Address host, String dataDirectory, Duration deadline);
+    void prefetchDatabase(Address host, String dataDirectory, Duration deadline);
 
     /// Tries these needs of the host in one SSH session, and leaves nothing behind. Never throws because of the
     /// host; returns within the deadline.
@@ -64,12 +64,12 @@ public interface HostReader {
     /// Follows the unit's journal from this moment on. Each line arrives once, redacted and with control
     /// characters made visible. A broken connection resumes after the last line. Closing ends it within a
     /// second.
-    Following follow(Address host, String unit, Consumer<String> line);
+    JournalTail followJournal(Address host, String unit, Consumer<String> line);
 
     /// A journal being followed.
-    interface Following extends AutoCloseable {
+    interface JournalTail extends AutoCloseable {
         /// For a journal that cannot be followed.
-        Following NONE = new Following() {
+        JournalTail NONE = new JournalTail() {
             @Override
             public boolean catchUp() {
                 return false;

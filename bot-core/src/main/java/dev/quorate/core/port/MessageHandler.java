@@ -4,5 +4,5 @@ package dev.quorate.core.port;
 public interface MessageHandler {
     /// Handles a message. If it has a delivery id, it is stored durably before this returns. Answers go to its place
     /// as notices. If this throws, the chat must not acknowledge the delivery.
-    void handle(Incoming incoming);
+    void handle(IncomingMessage incoming);
 }

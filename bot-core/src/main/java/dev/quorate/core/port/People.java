@@ -12,10 +12,10 @@ import java.util.Set;
 public interface People {
     /// Returns empty for an account that the configuration does not map, or behind which is the login of another
     /// person. Such an account cannot decide anything.
-    Optional<Person> whois(Account account);
+    Optional<Person> findByAccount(Account account);
 
     /// The person of this name, if the configuration has them.
-    Optional<Person> named(String name);
+    Optional<Person> findByName(String name);
 
     /// Everybody in the configuration.
     List<Person> all();
@@ -63,7 +63,7 @@ public interface People {
         }
 
         /// `bob`, `bob said by root`, or `bob, logged in as alice`.
-        public String words() {
+        public String describe() {
             return id
                     + by.map(Vote.SAID_BY::concat)
                             .or(() -> login.map(SudoLogins.BEHIND::concat))
@@ -72,7 +72,7 @@ public interface People {
 
         @Override
         public String toString() {
-            return chat + ":" + words();
+            return chat + ":" + describe();
         }
     }
 }

@@ -18,35 +18,35 @@ public interface SnapshotFolder {
     /// The latest date first.
     List<Snapshot> snapshots();
 
-    Disk.Room room() throws IOException;
+    Disk.Space space() throws IOException;
 
     /// Stores the snapshot's provenance beside it, atomically.
-    void note(Snapshot snapshot) throws IOException;
+    void writeMetadata(Snapshot snapshot) throws IOException;
 
     void delete(Snapshot snapshot) throws IOException;
 
     /// Deletes what a crash left of the snapshots whose names begin like this.
-    void sweep(String prefix) throws IOException;
+    void deleteLeftovers(String prefix) throws IOException;
 
     /// Whether the file was written to after its last note.
     boolean hasChanged(Snapshot snapshot) throws IOException;
 
     /// The names of former snapshots that are not listed any more, because their size has changed.
-    List<String> broken() throws IOException;
+    List<String> listResized() throws IOException;
 
     /// The last write in the snapshot, if it can be read.
     Optional<StoredChange> lastChange(Snapshot snapshot);
 
     /// Keeps these bytes as the snapshot that is described, if they have its size and checksum.
-    void receive(Snapshot described, InputStream bytes, Brake cancel) throws IOException;
+    void receive(Snapshot described, InputStream bytes, Cancellation cancel) throws IOException;
 
     /// Makes a snapshot of a file that another tool made. Returns false if the folder has no such file.
-    boolean adopt(String fileName, Instant now) throws IOException;
+    boolean importFile(String fileName, Instant now) throws IOException;
 
     /// Empty if there is none, or if it cannot be read.
-    Set<String> recall(Memo memo);
+    Set<String> readMemo(Memo memo);
 
-    void remember(Memo memo, Set<String> lines) throws IOException;
+    void writeMemo(Memo memo, Set<String> lines) throws IOException;
 
     /// What is kept here, so that a restart does not repeat it.
     enum Memo {

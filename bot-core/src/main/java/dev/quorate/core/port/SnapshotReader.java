@@ -7,13 +7,13 @@ import java.time.Duration;
 public interface SnapshotReader extends EtcdReader {
     /// Saves a snapshot, which may take hours. Gives up without one when no data has arrived for `still`,
     /// or as soon as `transfer` cancels it.
-    Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer);
+    CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer);
 
     /// Receives the number of bytes that have arrived, several times a second.
-    interface Transfer {
-        Transfer TO_THE_END = _ -> true;
+    interface TransferListener {
+        TransferListener TO_THE_END = _ -> true;
 
         /// Returns whether the transfer should continue.
-        boolean goesOn(long bytes);
+        boolean shouldContinue(long bytes);
     }
 }

@@ -22,7 +22,7 @@ record SteadyClock(Clock clock) implements Clock {
     }
 
     @Override
-    public <T> Timed<T> timed(Supplier<T> wait) {
+    public <T> Measured<T> timed(Supplier<T> wait) {
         return clock.timed(wait);
     }
 

@@ -2,8 +2,8 @@ package dev.quorate.core.recording;
 
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox;
-import dev.quorate.core.port.Witness;
+import dev.quorate.core.port.store.CheckpointRecipients;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
@@ -12,7 +12,7 @@ import java.util.List;
 /// Sends the audit record's checkpoint to the witnesses when a run ends. The outbox entries for their rooms are
 /// written together with the end. The log line follows. If the bot dies in between, the next run's checkpoint covers
 /// it.
-public record CheckpointSender(Witness witness, Notifier notifier) {
+public record CheckpointSender(CheckpointRecipients witness, Notifier notifier) {
 
     /// Returns the notices for this checkpoint; none while the run continues.
     List<Notice> createNotices(Progress now, Checkpoint sealed) {

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,12 +25,12 @@ import org.slf4j.LoggerFactory;
 public final class LineageReader {
     private static final Logger LOG = LoggerFactory.getLogger(LineageReader.class);
 
-    private final Journal audit;
+    private final AuditRecord audit;
 
     /// A run that is over never changes, so it is read once.
     private final Map<RunId, PastRun> over = new ConcurrentHashMap<>();
 
-    public LineageReader(Journal audit) {
+    public LineageReader(AuditRecord audit) {
         this.audit = audit;
     }
 
@@ -45,7 +45,7 @@ public final class LineageReader {
         for (var run : audit.runs(cluster)) {
             try {
                 Optional.of(readRun(run)).filter(PastRun::hasClusterId).ifPresent(found::add);
-            } catch (Journal.JournalException e) {
+            } catch (AuditRecord.StoreException e) {
                 if (found.isEmpty()) {
                     throw e;
                 }

@@ -6,9 +6,9 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import java.time.Instant;
@@ -191,7 +191,7 @@ public final class Notifier {
             try {
                 tell(place, incident);
                 return;
-            } catch (Journal.JournalException e) {
+            } catch (AuditRecord.StoreException e) {
                 LOG.error("a message of the watch goes to {} without being stored", place.room(), e);
                 unstored.add(message);
             }
@@ -211,32 +211,32 @@ public final class Notifier {
         tell(place, isLive(place) || given.isEmpty() ? answer : new Notice.Timed(answer, given));
     }
 
-    public void answerInRoom(Incoming incoming, String text) {
+    public void answerInRoom(IncomingMessage incoming, String text) {
         tell(incoming.place(), new Notice.Answered(text));
     }
 
-    public void answerAsker(Incoming incoming, String text) {
+    public void answerAsker(IncomingMessage incoming, String text) {
         tell(incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER));
     }
 
     /// Answers in this room, and repeats the text in the other rooms of a cluster.
-    public void answerInAllRooms(Incoming incoming, List<String> rooms, String text) {
+    public void answerInAllRooms(IncomingMessage incoming, List<String> rooms, String text) {
         answerInRoom(incoming, text);
         rooms.stream()
                 .filter(room -> !room.equals(incoming.place().room()))
                 .forEach(room -> tell(new Place(room, ""), new Notice.Answered(text)));
     }
 
-    public void refuseInRoom(Incoming incoming, Refusal refusal) {
+    public void refuseInRoom(IncomingMessage incoming, Refusal refusal) {
         tell(incoming.place(), new Notice.Refused(refusal));
     }
 
-    public void refuseToAsker(Incoming incoming, Refusal refusal) {
+    public void refuseToAsker(IncomingMessage incoming, Refusal refusal) {
         tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
     }
 
     /// Refuses a typed command in the room, which has read it, and a click only to its sender.
-    public void refuse(Incoming incoming, Refusal refusal) {
+    public void refuse(IncomingMessage incoming, Refusal refusal) {
         var isClick = incoming.delivery()
                 .filter(id -> id.startsWith("click/") || id.startsWith("form/"))
                 .isPresent();
@@ -255,7 +255,7 @@ public final class Notifier {
     private void forwardToOtherBots(Place place, Notice notice) {
         try {
             outbox.put(clock.now(), List.of(new Outbox.Outgoing(place, notice)));
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.warn("not told in {} at other bots: {}", place.room(), notice.text(), e);
         }
     }
@@ -264,7 +264,7 @@ public final class Notifier {
     public void reportFailure(Place place, String run, String text) {
         try {
             tell(place, new Notice.Broken(run, text));
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.error("not told in {}: {}", place.room(), text, e);
         }
     }

@@ -13,7 +13,7 @@ import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Step;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
@@ -60,7 +60,7 @@ record PastRun(
 
     static PastRun of(List<Entry> entries) {
         if (entries.isEmpty()) {
-            throw new Journal.JournalException("the record has nothing of a run that it lists");
+            throw new AuditRecord.StoreException("the record has nothing of a run that it lists");
         }
         var run = Progress.of(entries);
         var plan = run.plan();

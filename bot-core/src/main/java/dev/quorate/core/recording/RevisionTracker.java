@@ -6,13 +6,13 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Sightings;
+import dev.quorate.core.port.store.RevisionStore;
 import java.util.List;
 import java.util.Optional;
 
 /// Remembers how far each cluster's data went, and under which ids. Revisions never decrease on their own, and no
 /// earlier id returns: if either happens, the data was lost or replaced.
-public record RevisionTracker(Sightings store, LineageReader lineages) {
+public record RevisionTracker(RevisionStore store, LineageReader lineages) {
     /// Adds the cluster's past to the observation, and stores nothing.
     public ClusterState addPast(ClusterState seen, Inventory cluster) {
         var runs = lineages.readPastRuns(seen.name());
@@ -34,7 +34,7 @@ public record RevisionTracker(Sightings store, LineageReader lineages) {
                     .mapToLong(view -> view.status().raftIndex())
                     .max()
                     .orElse(0);
-            store.keep(seen.name(), new Sighting(health.id(), health.revision(), index, seen.at()));
+            store.save(seen.name(), new Sighting(health.id(), health.revision(), index, seen.at()));
         }
         return known;
     }

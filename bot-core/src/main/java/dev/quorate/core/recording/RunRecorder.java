@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.ThreadNoticeFilter;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
@@ -41,7 +41,7 @@ public final class RunRecorder {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private final Journal audit;
+    private final AuditRecord audit;
     private final Notifier notifier;
     private final EndpointChooser endpointChooser;
     private final CheckpointSender checkpoints;
@@ -59,7 +59,7 @@ public final class RunRecorder {
     private volatile Consumer<Progress> onProposed = _ -> {};
 
     public RunRecorder(
-            Journal audit,
+            AuditRecord audit,
             Notifier notifier,
             EndpointChooser endpointChooser,
             CheckpointSender checkpoints,
@@ -195,7 +195,7 @@ public final class RunRecorder {
     private Progress read(RunId run) {
         var entries = audit.entries(run);
         if (entries.isEmpty()) {
-            throw new Journal.JournalException("the record has nothing of run " + run + " any more");
+            throw new AuditRecord.StoreException("the record has nothing of run " + run + " any more");
         }
         return Progress.of(entries);
     }
@@ -261,7 +261,7 @@ public final class RunRecorder {
         return entries(run).reversed().stream().map(Entry::event);
     }
 
-    public Journal auditRecord() {
+    public AuditRecord auditRecord() {
         return audit;
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.Inbox;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,18 +17,18 @@ public final class MemoryInbox implements Inbox {
 
     private record Key(String chat, String delivery) {}
 
-    private record Kept(Incoming incoming, Instant at, Stage stage) {}
+    private record Kept(IncomingMessage incoming, Instant at, Stage stage) {}
 
     private final Map<Key, Kept> deliveries = new LinkedHashMap<>();
 
     @Override
-    public synchronized boolean add(Incoming incoming, Instant at) {
+    public synchronized boolean add(IncomingMessage incoming, Instant at) {
         forget(at);
         return deliveries.putIfAbsent(key(incoming), new Kept(incoming, at, Stage.KEPT)) == null;
     }
 
     @Override
-    public synchronized boolean claim(Incoming incoming) {
+    public synchronized boolean claim(IncomingMessage incoming) {
         var kept = deliveries.get(key(incoming));
         if (kept == null || kept.stage() != Stage.KEPT) {
             return false;
@@ -38,12 +38,12 @@ public final class MemoryInbox implements Inbox {
     }
 
     @Override
-    public synchronized void markDone(Incoming incoming) {
+    public synchronized void markDone(IncomingMessage incoming) {
         to(incoming, Stage.DONE);
     }
 
     @Override
-    public synchronized List<Incoming> kept() {
+    public synchronized List<IncomingMessage> kept() {
         return deliveries.values().stream()
                 .filter(kept -> kept.stage() == Stage.KEPT)
                 .map(Kept::incoming)
@@ -51,15 +51,15 @@ public final class MemoryInbox implements Inbox {
     }
 
     @Override
-    public synchronized List<Left> unfinished(Instant now) {
+    public synchronized List<UnfinishedMessage> unfinished(Instant now) {
         forget(now);
         return deliveries.values().stream()
                 .filter(kept -> kept.stage() != Stage.DONE)
-                .map(kept -> new Left(kept.incoming(), kept.stage() == Stage.BEGUN))
+                .map(kept -> new UnfinishedMessage(kept.incoming(), kept.stage() == Stage.BEGUN))
                 .toList();
     }
 
-    private void to(Incoming incoming, Stage stage) {
+    private void to(IncomingMessage incoming, Stage stage) {
         deliveries.computeIfPresent(key(incoming), (_, kept) -> new Kept(kept.incoming(), kept.at(), stage));
     }
 
@@ -67,7 +67,7 @@ public final class MemoryInbox implements Inbox {
         deliveries.values().removeIf(kept -> kept.at().isBefore(now.minus(REMEMBERED)));
     }
 
-    private static Key key(Incoming incoming) {
+    private static Key key(IncomingMessage incoming) {
         return new Key(incoming.place().chat(), incoming.delivery().orElseThrow());
     }
 }

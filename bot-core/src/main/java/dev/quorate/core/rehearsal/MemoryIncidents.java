@@ -3,8 +3,8 @@ package dev.quorate.core.rehearsal;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentId;
-import dev.quorate.core.port.IncidentJournal;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -14,14 +14,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The incidents of a record in memory.
-final class MemoryIncidents implements IncidentJournal {
+final class MemoryIncidents implements IncidentRecord {
     private final Map<IncidentId, Incident> incidents = new LinkedHashMap<>();
 
     @Override
     public synchronized void append(IncidentEntry entry) {
         var before = entries(entry.incident());
         if (entry.sequence() != before.size() + 1) {
-            throw new JournalException("event " + entry.sequence() + " of " + entry.incident() + " is not the next");
+            throw new StoreException("event " + entry.sequence() + " of " + entry.incident() + " is not the next");
         }
         incidents.put(
                 entry.incident(),
@@ -40,7 +40,7 @@ final class MemoryIncidents implements IncidentJournal {
     }
 
     @Override
-    public List<IncidentId> of(String cluster) {
+    public List<IncidentId> ofCluster(String cluster) {
         return matching(incident -> incident.opened().cluster().equals(cluster)).reversed();
     }
 

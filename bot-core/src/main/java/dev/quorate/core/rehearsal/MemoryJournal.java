@@ -2,9 +2,9 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Spool;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /// An in-memory record with the same guarantees as the real one, except durability.
-public final class MemoryJournal implements Journal {
+public final class MemoryJournal implements AuditRecord {
     private final Map<RunId, List<Entry>> runs = new LinkedHashMap<>();
 
     private final MemoryOutbox outbox = new MemoryOutbox();
@@ -26,21 +26,21 @@ public final class MemoryJournal implements Journal {
 
     /// Returns a store with an outbox and an inbox of its own.
     public Store store() {
-        return new Store(this, outbox, inbox, Disk.ENDLESS, Spool.NONE, sightings, incidents);
+        return new Store(this, outbox, inbox, Disk.ENDLESS, HostOutputSpool.NONE, sightings, incidents);
     }
 
     @Override
-    public synchronized Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+    public synchronized Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         var entries = runs.getOrDefault(run, List.of());
         if (entries.size() != after) {
-            throw new JournalException("run " + run + " has " + entries.size() + " events; event " + (after + 1)
+            throw new StoreException("run " + run + " has " + entries.size() + " events; event " + (after + 1)
                     + " cannot be the next one");
         }
         var entry = new Entry(run, after + 1, at, event);
         var more = new ArrayList<>(entries);
         more.add(entry);
         runs.put(run, List.copyOf(more));
-        outbox.put(at, outboxEntries.about(Checkpoint.EMPTY));
+        outbox.put(at, outboxEntries.createFor(Checkpoint.EMPTY));
         return entry;
     }
 

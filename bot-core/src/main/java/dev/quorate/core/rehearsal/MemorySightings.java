@@ -2,13 +2,13 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.port.Sightings;
+import dev.quorate.core.port.store.RevisionStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Sightings in memory, lost when the bot ends.
-final class MemorySightings implements Sightings {
+final class MemorySightings implements RevisionStore {
     private final Map<ClusterName, Sighting> seen = new ConcurrentHashMap<>();
     private final Map<ClusterName, Sighting> highest = new ConcurrentHashMap<>();
 
@@ -18,7 +18,7 @@ final class MemorySightings implements Sightings {
     }
 
     @Override
-    public void keep(ClusterName cluster, Sighting sighting) {
+    public void save(ClusterName cluster, Sighting sighting) {
         seen.put(cluster, sighting);
         highest.merge(cluster, sighting, (old, fresh) -> old.revision() > fresh.revision() ? old : fresh);
     }

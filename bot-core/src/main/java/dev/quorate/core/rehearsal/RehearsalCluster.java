@@ -18,13 +18,13 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -92,24 +92,24 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+    public synchronized Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         settle();
         return SimulatedVitals.at(endpoint, parts, world, databases, clock.now());
     }
 
     @Override
-    public synchronized Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public synchronized CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         settle();
         return etcd.call(call, via, deadline, made -> deliverCall(made, deadline));
     }
 
     @Override
-    public synchronized StoredMembers members(Url endpoint, Duration deadline) {
+    public synchronized StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
         return etcd.members(endpoint, deadline);
     }
 
     @Override
-    public synchronized Shared has(StoredChange change, Url endpoint, Duration deadline) {
+    public synchronized Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
         return etcd.has(change, endpoint);
     }
 
@@ -125,33 +125,33 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+    public synchronized ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
         var outcome = act(action, deadline);
-        return outcome instanceof Outcome.Done
-                ? new Acted(outcome, Optional.of(observe(action.host(), Optional.of(focus), deadline)))
-                : Acted.blindly(outcome);
+        return outcome instanceof CallOutcome.Done
+                ? new ActionResult(outcome, Optional.of(observe(action.host(), Optional.of(focus), deadline)))
+                : ActionResult.withoutView(outcome);
     }
 
     @Override
-    public synchronized Outcome act(Action.OnHost action, Duration deadline) {
+    public synchronized CallOutcome act(Action.OnHost action, Duration deadline) {
         settle();
         return hosts.act(action, made -> deliverAction(made, deadline));
     }
 
     @Override
-    public synchronized LogRead readLog(Address address, String dataDirectory, Duration deadline) {
+    public synchronized WalResult readLog(Address address, String dataDirectory, Duration deadline) {
         settle();
         return hosts.readLog(address, host -> host.readLog(dataDirectory, databases.fileBytes(address)));
     }
 
     @Override
-    public synchronized LogRead readLogInUse(Address address, String dataDirectory, Duration deadline) {
+    public synchronized WalResult readLogInUse(Address address, String dataDirectory, Duration deadline) {
         settle();
         return hosts.readLog(address, host -> host.readLogInUse(dataDirectory, databases.fileBytes(address)));
     }
 
     @Override
-    public synchronized Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+    public synchronized Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
         return hosts.examine(host.address());
     }
 
@@ -166,22 +166,22 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         return new Probe.Result.Met();
     }
 
     @Override
-    public synchronized Following follow(Address host, String unit, Consumer<String> line) {
+    public synchronized JournalTail followJournal(Address host, String unit, Consumer<String> line) {
         return hosts.follow(host, unit, line);
     }
 
     @Override
-    public EndpointView glance(Url endpoint, Duration deadline) {
+    public EndpointView poll(Url endpoint, Duration deadline) {
         return observe(endpoint, deadline);
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return call(call, via, still);
     }
 
@@ -197,10 +197,10 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public void reachAs(Address name, Address configured) {}
+    public void addAlias(Address name, Address configured) {}
 
     @Override
-    public void readAhead(Address host, String dataDirectory, Duration deadline) {}
+    public void prefetchDatabase(Address host, String dataDirectory, Duration deadline) {}
 
     synchronized void settle() {
         databases.settle();
@@ -208,12 +208,12 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     /// Makes a changing call that has reached a member.
-    Outcome deliverCall(Supplier<Outcome> call, Duration deadline) {
+    CallOutcome deliverCall(Supplier<CallOutcome> call, Duration deadline) {
         return call.get();
     }
 
     /// Carries out an action that has reached a host.
-    Outcome deliverAction(Supplier<Outcome> action, Duration deadline) {
+    CallOutcome deliverAction(Supplier<CallOutcome> action, Duration deadline) {
         return action.get();
     }
 }

@@ -15,14 +15,14 @@ public record Roster(Map<People.Account, Person> accounts) implements People {
     }
 
     @Override
-    public Optional<Person> whois(Account account) {
+    public Optional<Person> findByAccount(Account account) {
         return Optional.ofNullable(accounts.get(new Account(account.chat(), account.id())));
     }
 
     @Override
     public Set<Account> accounts(String name) {
         return accounts.keySet().stream()
-                .filter(account -> whois(account)
+                .filter(account -> findByAccount(account)
                         .filter(person -> person.name().equals(name))
                         .isPresent())
                 .collect(Collectors.toUnmodifiableSet());
@@ -34,7 +34,7 @@ public record Roster(Map<People.Account, Person> accounts) implements People {
     }
 
     @Override
-    public Optional<Person> named(String name) {
+    public Optional<Person> findByName(String name) {
         return accounts.values().stream()
                 .filter(person -> person.name().equals(name))
                 .findFirst();

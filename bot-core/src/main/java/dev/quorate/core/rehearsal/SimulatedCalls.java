@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /// Answers membership calls at one member: as etcd 3.4 with its strict reconfiguration check does, or as
 /// etcd 2, which has no such check by default.
 record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadline) {
-    private static final Outcome UNHEALTHY = new Outcome.NotNow("etcdserver: unhealthy cluster");
+    private static final CallOutcome UNHEALTHY = new CallOutcome.NotNow("etcdserver: unhealthy cluster");
 
     static boolean isForeignToV2(EtcdCall call) {
         return switch (call) {
@@ -39,12 +39,12 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
         return world.version.generation() == Generation.V3;
     }
 
-    Outcome moveLeader(MemberId to) {
+    CallOutcome moveLeader(MemberId to) {
         if (!via.leads()) {
-            return new Outcome.Refused(via.data.member + " is not the leader; only the leader moves its lead.");
+            return new CallOutcome.Refused(via.data.member + " is not the leader; only the leader moves its lead.");
         }
         if (!via.data.isVoter(to)) {
-            return new Outcome.Refused(to + " is no voter of this cluster.");
+            return new CallOutcome.Refused(to + " is no voter of this cluster.");
         }
         var successor = running(to);
         if (successor.isEmpty()) {
@@ -54,19 +54,19 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
         return proposed(new Change.MoveLeader(via.data.member, to), "lead moved to " + to);
     }
 
-    Outcome remove(MemberId id) {
+    CallOutcome remove(MemberId id) {
         if (via.data.find(id).isEmpty()) {
-            return new Outcome.Refused("member " + id + " is not in the list");
+            return new CallOutcome.Refused("member " + id + " is not in the list");
         }
         return isStrict() && isNeeded(id) ? UNHEALTHY : proposed(new Change.RemoveMember(id), "removed " + id);
     }
 
-    Outcome add(Url url, boolean learner) {
+    CallOutcome add(Url url, boolean learner) {
         if (via.data.find(url).isPresent()) {
-            return new Outcome.Refused("a member with the peer URL " + url + " exists");
+            return new CallOutcome.Refused("a member with the peer URL " + url + " exists");
         }
         if (learner && via.data.members.stream().anyMatch(Member::learner)) {
-            return new Outcome.Refused("there is a learner already");
+            return new CallOutcome.Refused("there is a learner already");
         }
         var quorum = world.raft.quorum(via.data);
         return isStrict() && quorum.healthy() < quorum.voters()
@@ -74,38 +74,38 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
                 : proposed(learner ? new Change.AddLearner(url) : new Change.AddVoter(url), "added " + url);
     }
 
-    Outcome update(MemberId id, Url url) {
+    CallOutcome update(MemberId id, Url url) {
         return via.data
                 .find(id)
                 .map(was -> new Member(id, was.name(), List.of(url), was.clientUrls(), was.learner()))
                 .map(renamed -> committed(data -> data.put(renamed), "updated " + id + " to " + url))
-                .orElseGet(() -> new Outcome.Refused("member " + id + " is not in the list"));
+                .orElseGet(() -> new CallOutcome.Refused("member " + id + " is not in the list"));
     }
 
-    Outcome promote(MemberId id) {
+    CallOutcome promote(MemberId id) {
         var learner = via.data.find(id).filter(Member::learner);
         if (learner.isEmpty()) {
-            return new Outcome.Refused("can only promote a learner member");
+            return new CallOutcome.Refused("can only promote a learner member");
         }
         return running(id).isPresent()
                 ? proposed(new Change.Promote(learner.get().peerUrls().getFirst()), "promoted " + id)
-                : new Outcome.NotNow("the learner is not in sync with the leader");
+                : new CallOutcome.NotNow("the learner is not in sync with the leader");
     }
 
-    Outcome disarm() {
+    CallOutcome disarm() {
         return committed(without(Alarm.Kind.CORRUPT), "disarmed CORRUPT");
     }
 
-    Outcome disarmNoSpace() {
+    CallOutcome disarmNoSpace() {
         if (via.leader.isEmpty()) {
             return noAnswer();
         }
         world.raft.commit(via.leader.get(), without(Alarm.Kind.NOSPACE));
         world.acts.add("Disarm NOSPACE");
-        return new Outcome.Done(List.of("disarmed NOSPACE"));
+        return new CallOutcome.Done(List.of("disarmed NOSPACE"));
     }
 
-    Outcome disarmAll() {
+    CallOutcome disarmAll() {
         return committed(data -> data.alarms = List.of(), "disarmed all");
     }
 
@@ -114,11 +114,11 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
                 data.alarms.stream().filter(alarm -> alarm.kind() != kind).toList();
     }
 
-    Outcome tryWrite() {
+    CallOutcome tryWrite() {
         if (!via.data.alarms.isEmpty()) {
-            return new Outcome.Refused("etcd refuses writes while an alarm is raised");
+            return new CallOutcome.Refused("etcd refuses writes while an alarm is raised");
         }
-        return via.leader.isPresent() ? new Outcome.Done(List.of("a test write succeeded")) : noAnswer();
+        return via.leader.isPresent() ? new CallOutcome.Done(List.of("a test write succeeded")) : noAnswer();
     }
 
     private Optional<SimulatedMember> running(MemberId id) {
@@ -127,20 +127,20 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
                 .findFirst();
     }
 
-    private Outcome committed(Consumer<SimulatedData> change, String words) {
+    private CallOutcome committed(Consumer<SimulatedData> change, String words) {
         via.leader.ifPresent(leader -> world.raft.commit(leader, change));
         return proposed(new Change.None(), words);
     }
 
-    private Outcome proposed(Change change, String words) {
+    private CallOutcome proposed(Change change, String words) {
         world.acts.add(change.toString());
         var isCommitted = world.raft.propose(change, via);
         world.settle();
-        return isCommitted ? new Outcome.Done(List.of(words)) : noAnswer();
+        return isCommitted ? new CallOutcome.Done(List.of(words)) : noAnswer();
     }
 
-    private Outcome noAnswer() {
-        return new Outcome.Unknown(SimulatedEtcd.noAnswer(deadline));
+    private CallOutcome noAnswer() {
+        return new CallOutcome.Unknown(SimulatedEtcd.noAnswer(deadline));
     }
 
     /// Without this voter the others would be fewer than a majority.

@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -78,28 +78,28 @@ class SimulatedDatabaseFiles {
                                 revision -> OptionalLong.of(data.newest.at(revision).keys))));
     }
 
-    Outcome compact(SimulatedMember via, long revision) {
+    CallOutcome compact(SimulatedMember via, long revision) {
         via.leader.ifPresent(leader -> world.raft.commit(leader, data -> data.compacted = revision));
         world.acts.add("Compact " + revision);
         history = 0;
-        return new Outcome.Done(List.of("compacted to revision " + revision));
+        return new CallOutcome.Done(List.of("compacted to revision " + revision));
     }
 
-    Outcome defragment(SimulatedMember member, Duration deadline) {
+    CallOutcome defragment(SimulatedMember member, Duration deadline) {
         var host = member.host.address;
         if (member.isLearner()) {
-            return new Outcome.Refused(host + " is a learner and does not accept this call.");
+            return new CallOutcome.Refused(host + " is a learner and does not accept this call.");
         }
         if (member.host.freeBytes < usedBytes()) {
-            return new Outcome.Refused("The data disk of " + host + " is full.");
+            return new CallOutcome.Refused("The data disk of " + host + " is full.");
         }
         world.acts.add("Defragment " + host + (member.leads() ? " as leader" : ""));
         blockedUntil.put(host, clock.elapsed().plus(pause));
         mostBlocked = Math.max(mostBlocked, blockedUntil.size());
         settle();
         return isBlocked(host)
-                ? new Outcome.Unknown(SimulatedEtcd.noAnswer(deadline))
-                : new Outcome.Done(List.of("defragmented"));
+                ? new CallOutcome.Unknown(SimulatedEtcd.noAnswer(deadline))
+                : new CallOutcome.Done(List.of("defragmented"));
     }
 
     /// A member that dies meanwhile keeps its old file.

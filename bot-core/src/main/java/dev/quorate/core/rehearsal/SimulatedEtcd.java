@@ -11,9 +11,9 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -100,24 +100,24 @@ final class SimulatedEtcd {
 
     /// A call that no process accepted was not made. A call to a frozen process has an unknown outcome, except for a
     /// snapshot, which is known not to have been kept.
-    Outcome call(EtcdCall call, Url via, Duration deadline, Function<Supplier<Outcome>, Outcome> delivery) {
+    CallOutcome call(EtcdCall call, Url via, Duration deadline, Function<Supplier<CallOutcome>, CallOutcome> delivery) {
         var member = world.listening(via);
         if (member.isEmpty()) {
-            return new Outcome.NotNow(via + ": connection refused; nothing was sent.");
+            return new CallOutcome.NotNow(via + ": connection refused; nothing was sent.");
         }
         if (!member.get().answersClients() || databases.isBlocked(via.address())) {
             return call instanceof EtcdCall.Save
-                    ? new Outcome.NotNow(via + ": " + noAnswer(deadline) + ". No snapshot was kept.")
-                    : new Outcome.Unknown(noAnswer(deadline));
+                    ? new CallOutcome.NotNow(via + ": " + noAnswer(deadline) + ". No snapshot was kept.")
+                    : new CallOutcome.Unknown(noAnswer(deadline));
         }
         return call instanceof EtcdCall.TryWrite
                 ? made(call, member.get(), deadline)
                 : delivery.apply(() -> made(call, member.get(), deadline));
     }
 
-    private Outcome made(EtcdCall call, SimulatedMember via, Duration deadline) {
+    private CallOutcome made(EtcdCall call, SimulatedMember via, Duration deadline) {
         if (world.version.generation() == Generation.V2 && SimulatedCalls.isForeignToV2(call)) {
-            return new Outcome.Refused("etcd " + world.version + " has no such call; nothing was sent.");
+            return new CallOutcome.Refused("etcd " + world.version + " has no such call; nothing was sent.");
         }
         var calls = new SimulatedCalls(world, via, deadline);
         return switch (call) {
@@ -127,7 +127,7 @@ final class SimulatedEtcd {
                         via.data.revision,
                         databases.fileBytes(via.host.address) + CHECKSUM_BYTES,
                         via.data.alarms);
-                if (outcome instanceof Outcome.Done) {
+                if (outcome instanceof CallOutcome.Done) {
                     world.saved.put(snapshots().getFirst().sha256(), via.data.copy(clock.now()));
                 }
                 yield outcome;

@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -261,20 +261,20 @@ final class SimulatedHost {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    LogRead readLog(String directory, long databaseBytes) {
+    WalResult readLog(String directory, long databaseBytes) {
         return running
-                ? new LogRead.NotRead(address + ": a process holds files in " + directory + "; stop it first.")
+                ? new WalResult.NotRead(address + ": a process holds files in " + directory + "; stop it first.")
                 : readLogInUse(directory, databaseBytes);
     }
 
-    LogRead readLogInUse(String directory, long databaseBytes) {
+    WalResult readLogInUse(String directory, long databaseBytes) {
         return visibleData()
                 .filter(_ -> directory.equals(DATA))
-                .<LogRead>map(own -> new LogRead.Read(
+                .<WalResult>map(own -> new WalResult.Read(
                         own.end(),
                         Optional.of(own.database().withSize(databaseBytes))
                                 .filter(_ -> runs.generation() == Generation.V3)))
-                .orElseGet(() -> new LogRead.NotRead(address + ": " + directory + " holds no log."));
+                .orElseGet(() -> new WalResult.NotRead(address + ": " + directory + " holds no log."));
     }
 
     Optional<SimulatedData> visibleData() {

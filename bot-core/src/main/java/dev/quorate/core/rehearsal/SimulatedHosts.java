@@ -10,10 +10,10 @@ import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostReader;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -45,16 +45,16 @@ final class SimulatedHosts {
         return reached(address).map(host -> SimulatedExam.of(host, clock.now()));
     }
 
-    Outcome act(Action.OnHost action, Function<Supplier<Outcome>, Outcome> delivery) {
+    CallOutcome act(Action.OnHost action, Function<Supplier<CallOutcome>, CallOutcome> delivery) {
         return reached(action.host())
                 .map(host -> delivery.apply(() -> done(host, action)))
-                .orElseGet(
-                        () -> new Outcome.Refused(noRoute(action.host()) + "; nothing was sent. Bring the host up."));
+                .orElseGet(() ->
+                        new CallOutcome.Refused(noRoute(action.host()) + "; nothing was sent. Bring the host up."));
     }
 
-    private Outcome done(SimulatedHost host, Action.OnHost action) {
+    private CallOutcome done(SimulatedHost host, Action.OnHost action) {
         var outcome = new SimulatedSystemd(world, clock.now()).act(host, action);
-        if (outcome instanceof Outcome.Done) {
+        if (outcome instanceof CallOutcome.Done) {
             world.acts.add(action.getClass().getSimpleName() + " " + action.host());
             world.settle();
         }
@@ -98,10 +98,10 @@ final class SimulatedHosts {
         };
     }
 
-    LogRead readLog(Address address, Function<SimulatedHost, LogRead> reader) {
+    WalResult readLog(Address address, Function<SimulatedHost, WalResult> reader) {
         return reached(address)
                 .map(reader)
-                .orElseGet(() -> new LogRead.NotRead(noRoute(address) + ". Bring the host up."));
+                .orElseGet(() -> new WalResult.NotRead(noRoute(address) + ". Bring the host up."));
     }
 
     Shared hasLogged(Address address, LogEntry entry) {
@@ -116,14 +116,14 @@ final class SimulatedHosts {
     }
 
     /// An unreachable host sends no lines.
-    HostReader.Following follow(Address address, String unit, Consumer<String> line) {
+    HostReader.JournalTail follow(Address address, String unit, Consumer<String> line) {
         var host = reached(address).filter(_ -> unit.equals(SimulatedHost.UNIT));
         host.ifPresent(found -> found.readers.add(line));
         return new Reading(host, line);
     }
 
     /// Delivers each line as soon as it is logged.
-    private record Reading(Optional<SimulatedHost> host, Consumer<String> line) implements HostReader.Following {
+    private record Reading(Optional<SimulatedHost> host, Consumer<String> line) implements HostReader.JournalTail {
         @Override
         public boolean catchUp() {
             return true;

@@ -3,8 +3,8 @@ package dev.quorate.core.rehearsal;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -20,16 +20,16 @@ final class SimulatedSnapshots {
         this.clock = clock;
     }
 
-    Outcome save(String file, long revision, long bytes, List<Alarm> alarms) {
+    CallOutcome save(String file, long revision, long bytes, List<Alarm> alarms) {
         if (!NAME.matcher(file).matches()) {
-            return new Outcome.Refused("\"" + file + "\" is no name for a snapshot file.");
+            return new CallOutcome.Refused("\"" + file + "\" is no name for a snapshot file.");
         }
         if (kept.containsKey(file)) {
-            return new Outcome.Refused("There is a snapshot " + file + " already, and I overwrite none.");
+            return new CallOutcome.Refused("There is a snapshot " + file + " already, and I overwrite none.");
         }
         var sha256 = Fingerprint.sha256("snapshot of revision " + revision + (alarms.isEmpty() ? "" : alarms));
         kept.put(file, new Snapshot(clock.now(), "snapshots/" + file, bytes, sha256, revision, alarms));
-        return new Outcome.Done(List.of("saved " + file));
+        return new CallOutcome.Done(List.of("saved " + file));
     }
 
     /// The newest first.

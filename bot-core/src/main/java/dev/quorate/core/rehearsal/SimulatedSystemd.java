@@ -2,14 +2,14 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.CallOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /// Applies actions to a simulated host. Each action is idempotent.
 record SimulatedSystemd(SimulatedWorld world, Instant now) {
-    Outcome act(SimulatedHost host, Action.OnHost action) {
+    CallOutcome act(SimulatedHost host, Action.OnHost action) {
         return switch (action) {
             case Action.Fence _, Action.StopMember _ -> {
                 host.masked = true;
@@ -72,7 +72,7 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
         };
     }
 
-    private static Outcome setAside(SimulatedHost host, String suffix) {
+    private static CallOutcome setAside(SimulatedHost host, String suffix) {
         if (host.running) {
             return refused(host, "a process holds files in " + SimulatedHost.DATA + "; stop it first");
         }
@@ -83,7 +83,7 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
         return done();
     }
 
-    private static Outcome putBack(SimulatedHost host, String suffix) {
+    private static CallOutcome putBack(SimulatedHost host, String suffix) {
         if (host.data.isPresent()) {
             return host.isAside(suffix) ? bothExist(host, suffix) : done();
         }
@@ -94,16 +94,16 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
         return done();
     }
 
-    private static Outcome bothExist(SimulatedHost host, String suffix) {
+    private static CallOutcome bothExist(SimulatedHost host, String suffix) {
         return refused(host, "both member and member." + suffix + " exist in " + SimulatedHost.DATA);
     }
 
-    private static Outcome touched(SimulatedHost host) {
+    private static CallOutcome touched(SimulatedHost host) {
         host.needsReload = !host.masked;
         return done();
     }
 
-    private static Outcome stop(SimulatedHost host) {
+    private static CallOutcome stop(SimulatedHost host) {
         if (host.wanted) {
             host.says("Stopping " + SimulatedHost.UNIT + " - etcd2...");
             host.says("Stopped " + SimulatedHost.UNIT + " - etcd2.");
@@ -114,7 +114,7 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
     }
 
     /// Only requests the start: the unit starts when the simulated world settles.
-    private static Outcome start(SimulatedHost host) {
+    private static CallOutcome start(SimulatedHost host) {
         if (host.masked) {
             return refused(host, "Unit " + SimulatedHost.UNIT + " is masked.");
         }
@@ -122,7 +122,7 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
         return done();
     }
 
-    private static Outcome startDependents(SimulatedHost host, List<String> names) {
+    private static CallOutcome startDependents(SimulatedHost host, List<String> names) {
         var outcome = done();
         for (var unit : host.dependents.entrySet()) {
             if (names.contains(unit.getKey())) {
@@ -135,18 +135,18 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
         return outcome;
     }
 
-    private static Outcome unmask(SimulatedHost host) {
+    private static CallOutcome unmask(SimulatedHost host) {
         host.masked = false;
         host.reload();
         return done();
     }
 
-    private static Outcome enable(SimulatedHost host, boolean enabled) {
+    private static CallOutcome enable(SimulatedHost host, boolean enabled) {
         host.enabled = enabled;
         return done();
     }
 
-    private static Outcome backUp(SimulatedHost host, String suffix) {
+    private static CallOutcome backUp(SimulatedHost host, String suffix) {
         if (host.data.isEmpty()) {
             return refused(host, "there is no member to back up");
         }
@@ -155,7 +155,7 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
         return done();
     }
 
-    private Outcome copy(SimulatedHost host, String suffix) {
+    private CallOutcome copy(SimulatedHost host, String suffix) {
         if (host.data.isEmpty() || host.running) {
             return refused(host, host.running ? "a process holds files there" : "there is no member to copy");
         }
@@ -165,7 +165,7 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
 
     /// The data keeps the snapshot's keys and alarms, and begins a new log. A snapshot that was not saved from this
     /// simulation is taken to be current.
-    private Outcome restore(SimulatedHost host, Action.RestoreData made) {
+    private CallOutcome restore(SimulatedHost host, Action.RestoreData made) {
         var source = made.fromAside().isPresent()
                 ? host.dataIn(SimulatedHost.DATA + "/" + made.fromAside().get())
                 : Optional.ofNullable(host.snapshots.get(made.snapshotName()))
@@ -185,11 +185,11 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
         return done();
     }
 
-    private static Outcome refused(SimulatedHost host, String why) {
-        return new Outcome.Refused(host.address + " refused: " + why);
+    private static CallOutcome refused(SimulatedHost host, String why) {
+        return new CallOutcome.Refused(host.address + " refused: " + why);
     }
 
-    private static Outcome done() {
-        return new Outcome.Done(List.of());
+    private static CallOutcome done() {
+        return new CallOutcome.Done(List.of());
     }
 }

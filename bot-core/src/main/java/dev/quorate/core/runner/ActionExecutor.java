@@ -11,9 +11,9 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Mask;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.HostPort.Acted;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.HostPort.ActionResult;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.run.Mark;
 import java.time.Duration;
@@ -40,7 +40,7 @@ record ActionExecutor(ClusterPorts cluster, Gate gate) {
     sealed interface Result {}
 
     /// The outcome of the last action that was sent.
-    record Sent(Acted acted) implements Result {}
+    record Sent(ActionResult acted) implements Result {}
 
     /// The gate has refused this action. Those before it have succeeded.
     record Blocked(Action action, StartVerdict verdict) implements Result {
@@ -57,7 +57,7 @@ record ActionExecutor(ClusterPorts cluster, Gate gate) {
             ClusterState seen,
             List<HostFocus> focus,
             Duration deadline,
-            SnapshotReader.Transfer saving)
+            SnapshotReader.TransferListener saving)
             throws InterruptedException {
         var notes = new ArrayList<String>();
         Optional<HostView> view = Optional.empty();
@@ -72,15 +72,15 @@ record ActionExecutor(ClusterPorts cluster, Gate gate) {
                         .ifPresent(start -> maskIfStopped(start, focus, deadline));
                 return new Blocked(action, objection.get());
             }
-            var acted = execute(action, seen, focus, deadline, saving);
-            if (!(acted.outcome() instanceof Outcome.Done(var said))) {
-                return new Sent(acted);
+            var actionResult = execute(action, seen, focus, deadline, saving);
+            if (!(actionResult.outcome() instanceof CallOutcome.Done(var said))) {
+                return new Sent(actionResult);
             }
             notes.addAll(said);
-            view = acted.view();
+            view = actionResult.view();
             current = Optional.empty();
         }
-        return new Sent(new Acted(new Outcome.Done(notes), view));
+        return new Sent(new ActionResult(new CallOutcome.Done(notes), view));
     }
 
     /// Observes the host first, since a fence would stop an etcd that somebody has started meanwhile.
@@ -117,40 +117,41 @@ record ActionExecutor(ClusterPorts cluster, Gate gate) {
         return all;
     }
 
-    private Acted execute(
+    private ActionResult execute(
             Action action,
             ClusterState seen,
             List<HostFocus> focus,
             Duration deadline,
-            SnapshotReader.Transfer saving) {
+            SnapshotReader.TransferListener saving) {
         return switch (action) {
-            case Action.Look _ -> Acted.blindly(new Outcome.Done(List.of()));
+            case Action.Look _ -> ActionResult.withoutView(new CallOutcome.Done(List.of()));
             case Action.OnHost onHost ->
                 focus.stream()
                         .filter(known -> known.address().equals(onHost.host()))
                         .findFirst()
-                        .map(known -> cluster.hosts().actAndLook(onHost, known, deadline))
-                        .orElseGet(() -> Acted.blindly(cluster.hosts().act(onHost, deadline)));
+                        .map(known -> cluster.hosts().actAndObserve(onHost, known, deadline))
+                        .orElseGet(
+                                () -> ActionResult.withoutView(cluster.hosts().act(onHost, deadline)));
             case Action.OnCluster onCluster ->
-                Acted.blindly(
+                ActionResult.withoutView(
                         seen.health() instanceof ClusterHealth.Clear health
                                 ? callEtcd(onCluster, seen, health, deadline, saving)
-                                : new Outcome.Refused("I cannot see the cluster clearly right now"));
+                                : new CallOutcome.Refused("I cannot see the cluster clearly right now"));
         };
     }
 
-    private Outcome callEtcd(
+    private CallOutcome callEtcd(
             Action.OnCluster action,
             ClusterState seen,
             ClusterHealth.Clear health,
             Duration deadline,
-            SnapshotReader.Transfer saving) {
+            SnapshotReader.TransferListener saving) {
         var isPrompt = action.effects().pace() == Effects.Pace.PROMPT;
         var callDeadline = isPrompt ? ElectionTimeout.longestOn(seen.hosts()).callDeadline() : deadline;
         return ResolvedCall.resolve(action, seen, health)
                 .map(found -> found.call() instanceof EtcdCall.Save save
                         ? cluster.etcd().save(save, found.via(), deadline, saving)
                         : cluster.etcd().call(found.call(), found.via(), callDeadline))
-                .orElseGet(() -> new Outcome.Refused("the member or the leader is missing"));
+                .orElseGet(() -> new CallOutcome.Refused("the member or the leader is missing"));
     }
 }

@@ -7,7 +7,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.run.Place;
@@ -38,7 +38,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
     /// Returns why this account may not ask for a plan right now: the asker is one of the two people that a plan
     /// needs. Returns empty for an unknown account, which gets a different answer. May take seconds.
     public Optional<Refusal> refusalForAsker(People.Account account, Place place) {
-        return people.whois(account)
+        return people.findByAccount(account)
                 .flatMap(_ -> notifier.chatForAccounts(account.chat())
                         .map(chat -> refusalFor(account, () -> chat.refusalForAsker(account, place)))
                         .orElseGet(() -> Optional.of(lookupFailed(account))))
@@ -81,7 +81,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
     }
 
     private AccountStatus lookUpVoter(Progress run, People.Account account, List<String> rooms) {
-        var person = people.whois(account);
+        var person = people.findByAccount(account);
         return person.isEmpty()
                 ? AccountStatus.NOBODY
                 : new AccountStatus(
@@ -95,7 +95,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
 
     /// Returns the facts for a vote: everything about the voter, and only what the configuration knows about the
     /// others. So a chat that is down does not block a vote from another chat.
-    public ConsentFacts collectFacts(Progress run, List<String> rooms, Incoming incoming) {
+    public ConsentFacts collectFacts(Progress run, List<String> rooms, IncomingMessage incoming) {
         var voters = new HashMap<>(configuredFacts(run).voters());
         voters.put(
                 incoming.account().toString(),
@@ -109,13 +109,13 @@ public record ApproverVerifier(People people, Notifier notifier) {
     /// Returns the facts about the sender of this message only.
     ///
     /// - `unread`: why the sender cannot read the plan there
-    public ConsentFacts collectFacts(Incoming incoming, Optional<String> unread) {
+    public ConsentFacts collectFacts(IncomingMessage incoming, Optional<String> unread) {
         return new ConsentFacts(
                 AccountStatus.NOBODY, Map.of(incoming.account().toString(), lookUpSender(incoming, unread)));
     }
 
-    private AccountStatus lookUpSender(Incoming incoming, Optional<String> unread) {
-        var person = people.whois(incoming.account());
+    private AccountStatus lookUpSender(IncomingMessage incoming, Optional<String> unread) {
+        var person = people.findByAccount(incoming.account());
         return person.isEmpty()
                 ? AccountStatus.NOBODY
                 : new AccountStatus(person, refusalFor(incoming.account(), incoming.place()), unread);
@@ -125,8 +125,8 @@ public record ApproverVerifier(People people, Notifier notifier) {
     public ConsentFacts configuredFacts(Progress run) {
         var voters = new HashMap<String, AccountStatus>();
         run.votes()
-                .forEach(vote ->
-                        voters.put(vote.account(), withoutLookup(people.whois(People.Account.of(vote.account())))));
+                .forEach(vote -> voters.put(
+                        vote.account(), withoutLookup(people.findByAccount(People.Account.of(vote.account())))));
         return new ConsentFacts(withoutLookup(currentAsker(run.request())), voters);
     }
 
@@ -159,7 +159,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
         var asker = run.request().asker();
         return Optional.ofNullable(run.support().people().get(asker))
                 .filter(account -> !account.isEmpty())
-                .filter(account -> people.whois(People.Account.of(account))
+                .filter(account -> people.findByAccount(People.Account.of(account))
                         .filter(person -> person.name().equals(asker))
                         .isEmpty())
                 .map(account -> new Refusal(
@@ -178,13 +178,13 @@ public record ApproverVerifier(People people, Notifier notifier) {
     private Optional<Person> currentAsker(Request request) {
         var accounts = request.origin().accounts();
         if (accounts.isEmpty()) {
-            return people.named(request.asker());
+            return people.findByName(request.asker());
         }
         return accounts.stream()
-                .flatMap(account -> people.whois(People.Account.of(account)).stream())
+                .flatMap(account -> people.findByAccount(People.Account.of(account)).stream())
                 .filter(person -> !person.name().equals(request.asker()))
                 .findFirst()
-                .or(() -> people.whois(People.Account.of(accounts.getFirst())));
+                .or(() -> people.findByAccount(People.Account.of(accounts.getFirst())));
     }
 
     /// Checks the account in its own chat, wherever the run was asked for. Uses the room that shows the run in that

@@ -8,8 +8,8 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
@@ -106,8 +106,8 @@ record DependentUnitRestorer(
         }
         recorder.append(progress.run(), new RunEvent.Advanced(mark, what + " on " + action.host()));
         return executor.execute(mark, List.of(action), seen, plan().focus(), TIMEOUT, _ -> true)
-                        instanceof ActionExecutor.Sent(var acted)
-                && !(acted.outcome() instanceof Outcome.Refused);
+                        instanceof ActionExecutor.Sent(var actionResult)
+                && !(actionResult.outcome() instanceof CallOutcome.Refused);
     }
 
     private boolean wasStopped(Address host) {

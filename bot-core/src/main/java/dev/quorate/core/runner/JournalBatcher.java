@@ -2,7 +2,7 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.HostReader;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.store.HostOutputSpool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +28,8 @@ final class JournalBatcher implements AutoCloseable {
     private static final Duration LATE = Duration.ofMillis(280);
 
     private final List<String> lines = new ArrayList<>();
-    private final Supplier<Spool.Writing> spool;
-    private final HostReader.Following following;
+    private final Supplier<HostOutputSpool.OutputFile> spool;
+    private final HostReader.JournalTail journalTail;
     private Optional<JournalOverflow> overflow = Optional.empty();
     private int linesLeft = MOST_LINES;
     private int charactersLeft = MOST_CHARACTERS;
@@ -38,9 +38,9 @@ final class JournalBatcher implements AutoCloseable {
     private boolean closed;
 
     /// `spool` creates a spool file when one is needed.
-    JournalBatcher(HostReader hosts, Address host, String unit, Supplier<Spool.Writing> spool) {
+    JournalBatcher(HostReader hosts, Address host, String unit, Supplier<HostOutputSpool.OutputFile> spool) {
         this.spool = spool;
-        following = hosts.follow(host, unit, this::addLine);
+        journalTail = hosts.followJournal(host, unit, this::addLine);
     }
 
     /// The lines received since the last call.
@@ -67,7 +67,7 @@ final class JournalBatcher implements AutoCloseable {
 
     /// Collects the lines that the host has logged so far.
     void awaitLastLines() throws InterruptedException {
-        if (!following.catchUp()) {
+        if (!journalTail.catchUp()) {
             awaitSilence();
         }
     }
@@ -111,7 +111,7 @@ final class JournalBatcher implements AutoCloseable {
 
     @Override
     public void close() {
-        following.close();
+        journalTail.close();
         synchronized (this) {
             closed = true;
             overflow.ifPresent(JournalOverflow::close);

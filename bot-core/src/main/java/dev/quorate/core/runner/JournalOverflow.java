@@ -1,7 +1,7 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Slice;
 import java.time.Duration;
@@ -21,12 +21,12 @@ final class JournalOverflow implements AutoCloseable {
     /// Limits the remarks on gaps among the lines that are not shown.
     private static final int MOST_REMARKS = 10;
 
-    private final Spool.Writing file;
+    private final HostOutputSpool.OutputFile file;
     private final Deque<String> last = new ArrayDeque<>();
     private final List<String> remarks = new ArrayList<>();
     private long notBefore = System.nanoTime();
 
-    JournalOverflow(Spool.Writing file) {
+    JournalOverflow(HostOutputSpool.OutputFile file) {
         this.file = file;
     }
 

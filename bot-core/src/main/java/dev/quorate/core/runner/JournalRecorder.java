@@ -3,7 +3,7 @@ package dev.quorate.core.runner;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.HostReader;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEvent;
@@ -15,12 +15,12 @@ final class JournalRecorder implements AutoCloseable {
     private final RunId run;
     private final HostReader hosts;
     private final RunRecorder recorder;
-    private final Spool spool;
+    private final HostOutputSpool spool;
     private Optional<JournalBatcher> listening = Optional.empty();
     private Optional<Address> followed = Optional.empty();
     private PublishErrorAnnotator errors = new PublishErrorAnnotator();
 
-    JournalRecorder(RunId run, HostReader hosts, RunRecorder recorder, Spool spool) {
+    JournalRecorder(RunId run, HostReader hosts, RunRecorder recorder, HostOutputSpool spool) {
         this.run = run;
         this.hosts = hosts;
         this.recorder = recorder;

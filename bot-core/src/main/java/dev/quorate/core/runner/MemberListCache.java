@@ -3,11 +3,11 @@ package dev.quorate.core.runner;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.ForwardingEtcdReader;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
 
@@ -44,17 +44,17 @@ final class MemberListCache implements EtcdPort, ForwardingEtcdReader {
     }
 
     @Override
-    public EndpointView glance(Url endpoint, Duration deadline) {
-        return cacheMembers(etcd.glance(endpoint, deadline));
+    public EndpointView poll(Url endpoint, Duration deadline) {
+        return cacheMembers(etcd.poll(endpoint, deadline));
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return etcd.call(call, via, deadline);
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return etcd.save(call, via, still, transfer);
     }
 }

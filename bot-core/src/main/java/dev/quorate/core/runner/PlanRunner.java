@@ -12,7 +12,7 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Next;
@@ -69,7 +69,7 @@ final class PlanRunner {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             parkForShutdown();
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.error("run {} is halted: its record cannot be written", run, e);
             recorder.reportFailure(
                     run,

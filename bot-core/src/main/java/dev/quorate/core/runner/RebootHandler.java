@@ -8,9 +8,9 @@ import dev.quorate.core.notice.RefusedStartText;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Mark;
@@ -178,21 +178,22 @@ final class RebootHandler {
         var result = executor.execute(
                 progress.mark(), actions, seen, plan.focus(), Duration.ofSeconds(step.waitSeconds()), _ -> true);
         return switch (result) {
-            case ActionExecutor.Sent(var acted) -> awaitVerified(repeat, acted);
+            case ActionExecutor.Sent(var actionResult) -> awaitVerified(repeat, actionResult);
             case ActionExecutor.Blocked blocked ->
                 Optional.of(RefusedStartText.describeHalt(blocked.host(), blocked.verdict()));
         };
     }
 
-    private Optional<String> awaitVerified(Reboot.Repeat repeat, HostPort.Acted acted) throws InterruptedException {
-        acted.view().ifPresent(observer::rememberHostView);
+    private Optional<String> awaitVerified(Reboot.Repeat repeat, HostPort.ActionResult actionResult)
+            throws InterruptedException {
+        actionResult.view().ifPresent(observer::rememberHostView);
         var wait = new PollTimer(clock, VERIFY_TIMEOUT);
         var missing = failureReason(repeat.after().on(observer.observeAgain()));
-        while (missing.isPresent() && acted.outcome() instanceof Outcome.Done && wait.hasTimeLeft()) {
+        while (missing.isPresent() && actionResult.outcome() instanceof CallOutcome.Done && wait.hasTimeLeft()) {
             wait.pause();
             missing = failureReason(repeat.after().on(observer.observeAllWaiting()));
         }
-        return acted.outcome() instanceof Outcome.Refused(var why) ? missing.map(_ -> why) : missing;
+        return actionResult.outcome() instanceof CallOutcome.Refused(var why) ? missing.map(_ -> why) : missing;
     }
 
     /// Objects to what no approver has seen: the stop of a voter that cannot be spared, or setting aside keys. An etcd

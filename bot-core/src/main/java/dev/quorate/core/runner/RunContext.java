@@ -3,7 +3,7 @@ package dev.quorate.core.runner;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunRecorder;
 import java.util.function.BooleanSupplier;

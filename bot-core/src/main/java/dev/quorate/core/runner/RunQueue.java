@@ -7,7 +7,7 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
@@ -108,12 +108,12 @@ public final class RunQueue {
     /// Returns a text, without a final period, if the disk is nearly full or its free space is unknown.
     public Optional<String> findDiskShortage() {
         try {
-            var room = context.store().disk().room();
-            return room.isShort()
-                    ? Optional.of("Only " + room.text() + ", and a new run needs " + room.needed()
+            var space = context.store().disk().space();
+            return space.isLow()
+                    ? Optional.of("Only " + space.describeFree() + ", and a new run needs " + space.describeNeeded()
                             + " for its record and its snapshots")
                     : Optional.empty();
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.error("the disk was not asked", e);
             return Optional.of(String.valueOf(e.getMessage()));
         }

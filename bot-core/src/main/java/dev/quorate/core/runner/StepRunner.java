@@ -15,9 +15,9 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Drift;
@@ -340,7 +340,7 @@ public final class StepRunner implements AutoCloseable {
     }
 
     /// Reports the snapshot's progress, and cancels the transfer once somebody says stop.
-    private SnapshotReader.Transfer transferListener(Mark mark, ClusterState seen) {
+    private SnapshotReader.TransferListener transferListener(Mark mark, ClusterState seen) {
         var report = new TransferProgress(clock);
         var total = TransferProgress.databaseBytes(seen);
         return bytes -> {
@@ -371,7 +371,7 @@ public final class StepRunner implements AutoCloseable {
         var actions = attempt.actions(seen);
         observer.beforeActions(actions);
         return switch (executor.execute(mark, actions, seen, plan.focus(), deadline, transferListener(mark, seen))) {
-            case ActionExecutor.Sent(var acted) -> recordOutcome(attempt, acted, extent);
+            case ActionExecutor.Sent(var actionResult) -> recordOutcome(attempt, actionResult, extent);
             case ActionExecutor.Blocked blocked -> onStartBlocked(attempt, blocked);
         };
     }
@@ -397,19 +397,19 @@ public final class StepRunner implements AutoCloseable {
                 : recordAndContinue(new RunEvent.Failed(mark, why, false));
     }
 
-    private boolean recordOutcome(StepAttempt attempt, HostPort.Acted acted, Optional<String> extent)
+    private boolean recordOutcome(StepAttempt attempt, HostPort.ActionResult actionResult, Optional<String> extent)
             throws InterruptedException {
         var mark = attempt.mark();
-        acted.view().ifPresent(observer::rememberHostView);
+        actionResult.view().ifPresent(observer::rememberHostView);
         hostLog.flush(mark);
-        return switch (acted.outcome()) {
-            case Outcome.Done(var notes) ->
+        return switch (actionResult.outcome()) {
+            case CallOutcome.Done(var notes) ->
                 recordAndContinue(new RunEvent.Acted(
                         mark, Stream.concat(notes.stream(), extent.stream()).toList()));
-            case Outcome.Unknown(var why) -> recordAndContinue(new RunEvent.Unknown(mark, why));
-            case Outcome.NotNow(var why) ->
+            case CallOutcome.Unknown(var why) -> recordAndContinue(new RunEvent.Unknown(mark, why));
+            case CallOutcome.NotNow(var why) ->
                 isStopRequested() ? recordAndContinue(new RunEvent.NotDone(mark, why)) : retryLater(mark, why);
-            case Outcome.Refused(var why) -> {
+            case CallOutcome.Refused(var why) -> {
                 hostLog.finishStep(mark);
                 var after = observer.observeAgain();
                 yield attempt.verify(after) instanceof Verdict.Holds

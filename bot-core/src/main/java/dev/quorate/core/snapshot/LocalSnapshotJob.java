@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -71,13 +71,13 @@ final class LocalSnapshotJob {
     }
 
     /// Takes and tests one snapshot at most, so that no cluster's backlog delays the others.
-    void runPass(Brake cancel) {
+    void runPass(Cancellation cancel) {
         next = clock.elapsed().plus(schedule.retryDelay());
         var isNew = !untilDue().isPositive() && takeSnapshot(cancel);
         due = clock.elapsed().plus(untilDue());
         var pause = schedule.pollInterval();
         try {
-            cancel.check();
+            cancel.throwIfCanceled();
             known.renumber();
             if (verifyNewest(cancel)) {
                 pause = Duration.ZERO;
@@ -89,7 +89,7 @@ final class LocalSnapshotJob {
             prune(cancel);
             notifier.reportRecovery(
                     SnapshotScheduleState.Fault.FOLDER, notifier.text().folderWorks());
-        } catch (Brake.GaveWay e) {
+        } catch (Cancellation.Preempted e) {
             LOG.debug("the snapshots of {} wait: {}", ports.cluster(), e.getMessage());
         } catch (IOException e) {
             pause = schedule.retryDelay();
@@ -110,12 +110,12 @@ final class LocalSnapshotJob {
                 .orElse(Duration.ZERO);
     }
 
-    private boolean takeSnapshot(Brake cancel) {
+    private boolean takeSnapshot(Cancellation cancel) {
         var began = clock.elapsed();
         try {
-            cancel.check();
+            cancel.throwIfCanceled();
             if (!isSwept) {
-                ports.folder().sweep(ports.scheduledPrefix());
+                ports.folder().deleteLeftovers(ports.scheduledPrefix());
                 isSwept = true;
             }
             var taken = taker.take(cancel);
@@ -139,8 +139,8 @@ final class LocalSnapshotJob {
     }
 
     /// Tests the newest snapshot that has no test result. Returns whether more are waiting.
-    private boolean verifyNewest(Brake cancel) throws IOException {
-        for (var name : ports.folder().broken()) {
+    private boolean verifyNewest(Cancellation cancel) throws IOException {
+        for (var name : ports.folder().listResized()) {
             notifier.tellOnce("broken " + name, notifier.text().snapshotDamaged(name, "its size has changed"));
         }
         for (var snapshot : known.diskCatalog().undamaged().toList()) {
@@ -184,7 +184,7 @@ final class LocalSnapshotJob {
     }
 
     /// Disks rot. With each new snapshot one of the older ones is read again, in turn.
-    private void rereadOne(Brake cancel) throws IOException {
+    private void rereadOne(Cancellation cancel) throws IOException {
         var older = known.diskCatalog()
                 .undamaged()
                 .skip(1)
@@ -200,8 +200,8 @@ final class LocalSnapshotJob {
         }
     }
 
-    private void reread(Snapshot snapshot, Brake cancel) throws IOException {
-        var damage = ports.tester().damage(snapshot, cancel);
+    private void reread(Snapshot snapshot, Cancellation cancel) throws IOException {
+        var damage = ports.tester().findDamage(snapshot, cancel);
         if (damage.isPresent()) {
             noteDamage(snapshot, damage.get());
         } else {
@@ -232,14 +232,14 @@ final class LocalSnapshotJob {
     }
 
     /// What the off-site storage says can keep a file here, but never make it go.
-    private void prune(Brake cancel) throws IOException {
+    private void prune(Cancellation cancel) throws IOException {
         var onDisk = known.diskCatalog();
         var retention = new Retention(schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), inUse.get());
         var expiredHere = retention.findExpired(onDisk);
         var expiredEverywhere = retention.findExpired(known.catalog());
         for (var file : onDisk.all()) {
             if (expiredHere.contains(file.fileName()) && expiredEverywhere.contains(file.fileName())) {
-                cancel.check();
+                cancel.throwIfCanceled();
                 known.delete(file);
                 LOG.info("deleted {}", file.path());
             }

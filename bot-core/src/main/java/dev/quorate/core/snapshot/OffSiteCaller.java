@@ -2,7 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,7 +29,7 @@ final class OffSiteCaller {
     private final Set<Watchdog> running = ConcurrentHashMap.newKeySet();
 
     interface Call<T> {
-        T run(Brake watched) throws IOException;
+        T run(Cancellation watched) throws IOException;
     }
 
     OffSiteCaller(Executor threads, Clock clock) {
@@ -41,8 +41,8 @@ final class OffSiteCaller {
         return SHORT.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
     }
 
-    <T> T call(Duration within, Brake cancel, Call<T> call) throws IOException {
-        cancel.check();
+    <T> T call(Duration within, Cancellation cancel, Call<T> call) throws IOException {
+        cancel.throwIfCanceled();
         if (running.stream().anyMatch(earlier -> earlier.isLeftBehind)) {
             throw new IOException("it hangs. Check its server and its mount");
         }
@@ -78,25 +78,25 @@ final class OffSiteCaller {
     }
 
     /// A call that makes progress checks for cancellation all the time.
-    private final class Watchdog implements Brake {
+    private final class Watchdog implements Cancellation {
         private final Duration within;
-        private final Brake cancel;
+        private final Cancellation cancel;
         private final Duration began = clock.elapsed();
         private volatile Duration checked = began;
         private volatile boolean isLeftBehind;
 
-        Watchdog(Duration within, Brake cancel) {
+        Watchdog(Duration within, Cancellation cancel) {
             this.within = within;
             this.cancel = cancel;
         }
 
         @Override
-        public void check() throws IOException {
+        public void throwIfCanceled() throws IOException {
             checked = clock.elapsed();
             if (isLeftBehind) {
-                throw new GaveWay("nobody waits for this any more");
+                throw new Preempted("nobody waits for this any more");
             }
-            cancel.check();
+            cancel.throwIfCanceled();
             requireProgress();
         }
 

@@ -6,9 +6,9 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.OffSiteStorage;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class OffSiteCopier {
     private static final Duration AFTER_REFUSAL = Duration.ofDays(1);
 
     private final SnapshotIndex known;
-    private final SecondPlace storage;
+    private final OffSiteStorage storage;
     private final SnapshotSchedule schedule;
     private final Clock clock;
     private final LocalSnapshotJob localJob;
@@ -103,7 +103,7 @@ final class OffSiteCopier {
     }
 
     /// Copies one snapshot at most, so that no cluster's backlog delays the others.
-    void runPass(Brake cancel) {
+    void runPass(Cancellation cancel) {
         next = clock.elapsed().plus(schedule.pollInterval());
         wasRefusedInThisPass = false;
         refused.values().removeIf(until -> until.compareTo(clock.elapsed()) < 0);
@@ -116,7 +116,7 @@ final class OffSiteCopier {
             waitingSince = Optional.empty();
             notifier.reportRecovery(
                     SnapshotScheduleState.Fault.COPY, notifier.text().copyWorks(storage));
-        } catch (Brake.GaveWay e) {
+        } catch (Cancellation.Preempted e) {
             LOG.debug("the copies to {} wait: {}", storage.name(), e.getMessage());
         } catch (IOException e) {
             handleFailure(IoErrorText.describe(e));
@@ -125,10 +125,10 @@ final class OffSiteCopier {
 
     /// The storage may allow nothing but writing. It still gets its copies, and the notes on disk are then all that
     /// is known.
-    private Optional<List<SecondPlace.Listed>> listOrCopyBlindly(Brake cancel) throws IOException {
+    private Optional<List<OffSiteStorage.ListedCopy>> listOrCopyBlindly(Cancellation cancel) throws IOException {
         try {
             return Optional.of(known.listOffSite(calls, OffSiteCaller.SHORT, cancel));
-        } catch (Brake.GaveWay e) {
+        } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
             var snapshot =
@@ -141,7 +141,7 @@ final class OffSiteCopier {
         }
     }
 
-    private void reconcile(List<SecondPlace.Listed> listed, Brake cancel) throws IOException {
+    private void reconcile(List<OffSiteStorage.ListedCopy> listed, Cancellation cancel) throws IOException {
         checks.verifyNext(listed, cancel);
         forgetLostCopies();
         updateMetadata(cancel);
@@ -197,7 +197,7 @@ final class OffSiteCopier {
     }
 
     /// Returns false if the file is damaged, or retention was quicker.
-    private boolean upload(Snapshot snapshot, Brake cancel) throws IOException {
+    private boolean upload(Snapshot snapshot, Cancellation cancel) throws IOException {
         try {
             if (calls.call(
                     OffSiteCaller.transferDeadline(snapshot), cancel, watched -> storage.put(snapshot, watched))) {
@@ -212,7 +212,7 @@ final class OffSiteCopier {
         return false;
     }
 
-    private void copy(Snapshot snapshot, Brake cancel) throws IOException {
+    private void copy(Snapshot snapshot, Cancellation cancel) throws IOException {
         if (!upload(snapshot, cancel)) {
             return;
         }
@@ -232,7 +232,7 @@ final class OffSiteCopier {
     }
 
     /// A new bot must learn of a hold, also when the snapshots that showed the loss are gone.
-    private void updateMetadata(Brake cancel) throws IOException {
+    private void updateMetadata(Cancellation cancel) throws IOException {
         var catalog = known.catalog();
         for (var copy : known.scheduleState().offSite().orElseThrow().copies()) {
             var found = catalog.findByName(copy.fileName()).orElse(copy);
@@ -243,7 +243,7 @@ final class OffSiteCopier {
                     notifier.tellOnce("held " + copy.fileName(), notifier.text().snapshotHeld(found));
                 }
                 tryUnlessRefused("rewrite the note of " + copy.fileName(), cancel, watched -> {
-                    storage.describe(completed, watched);
+                    storage.writeMetadata(completed, watched);
                     return true;
                 });
             }
@@ -252,7 +252,7 @@ final class OffSiteCopier {
 
     /// The storage must do without the bot's disk, so what guards against a loss there stays until better has
     /// arrived. A copy that seems damaged may only lack its key.
-    private void prune(Brake cancel) throws IOException {
+    private void prune(Cancellation cancel) throws IOException {
         var onDisk = known.diskCatalog();
         var there = known.offSiteCatalog();
         var series = Provenance.Sequence.findSeries(onDisk.all());
@@ -276,13 +276,14 @@ final class OffSiteCopier {
     }
 
     /// Returns whether it was done. After a failure, a listing tells a refusal from an outage of the storage.
-    private boolean tryUnlessRefused(String what, Brake cancel, OffSiteCaller.Call<Boolean> call) throws IOException {
+    private boolean tryUnlessRefused(String what, Cancellation cancel, OffSiteCaller.Call<Boolean> call)
+            throws IOException {
         if (refused.containsKey(what) || wasRefusedInThisPass) {
             return false;
         }
         try {
             return calls.call(OffSiteCaller.SHORT, cancel, call);
-        } catch (Brake.GaveWay e) {
+        } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
             known.listOffSite(calls, OffSiteCaller.SHORT, cancel);

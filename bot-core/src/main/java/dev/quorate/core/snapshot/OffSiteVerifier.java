@@ -2,8 +2,8 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.OffSiteStorage;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -47,15 +47,15 @@ final class OffSiteVerifier {
         turn = known.clock().now().getEpochSecond();
     }
 
-    void noteWritten(Snapshot snapshot, List<SecondPlace.Listed> listed) {
+    void noteWritten(Snapshot snapshot, List<OffSiteStorage.ListedCopy> listed) {
         listed.stream()
                 .filter(copy -> copy.snapshot().fileName().equals(snapshot.fileName()))
                 .forEach(copy -> versions.ifPresent(seen -> seen.put(snapshot.fileName(), copy.version())));
     }
 
     /// Reads one copy at most, and tells once of each that is known to be damaged.
-    void verifyNext(List<SecondPlace.Listed> listed, Brake cancel) throws Brake.GaveWay {
-        if (known.ports().storage().canOpen()) {
+    void verifyNext(List<OffSiteStorage.ListedCopy> listed, Cancellation cancel) throws Cancellation.Preempted {
+        if (known.ports().storage().canDecrypt()) {
             queueCopies(listed);
             for (var name : waiting.stream().limit(1).toList()) {
                 for (var copy : known.offSiteCatalog().findByName(name).stream().toList()) {
@@ -82,7 +82,7 @@ final class OffSiteVerifier {
         return "damaged copy " + copy.fileName();
     }
 
-    private void queueCopies(List<SecondPlace.Listed> listed) {
+    private void queueCopies(List<OffSiteStorage.ListedCopy> listed) {
         var now = new TreeMap<String, String>();
         listed.forEach(copy -> now.put(copy.snapshot().fileName(), copy.version()));
         if (versions.isEmpty()) {
@@ -106,10 +106,10 @@ final class OffSiteVerifier {
     }
 
     /// A copy that cannot be read, as in an archive tier, must not stop new ones.
-    private void readBack(Snapshot copy, Brake cancel) throws Brake.GaveWay {
+    private void readBack(Snapshot copy, Cancellation cancel) throws Cancellation.Preempted {
         try {
             calls.call(OffSiteCaller.transferDeadline(copy), cancel, watched -> verify(copy, watched));
-        } catch (Brake.GaveWay e) {
+        } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
             LOG.warn("the copy of {} was not read back: {}", copy.fileName(), IoErrorText.describe(e));
@@ -117,18 +117,18 @@ final class OffSiteVerifier {
     }
 
     /// Damage goes into the copy's note, so that a restart does not forget it and another bot learns of it.
-    private boolean verify(Snapshot copy, Brake cancel) throws IOException {
+    private boolean verify(Snapshot copy, Cancellation cancel) throws IOException {
         try {
             if (!sha256(copy, cancel).equals(copy.sha256())) {
-                throw new SecondPlace.DamagedCopy("it does not match its checksum");
+                throw new OffSiteStorage.DamagedCopy("it does not match its checksum");
             }
             return true;
-        } catch (SecondPlace.DamagedCopy e) {
+        } catch (OffSiteStorage.DamagedCopy e) {
             known.noteDamagedCopy(copy.fileName(), IoErrorText.describe(e));
             if (!e.mayOnlyLackItsKey()) {
                 known.ports()
                         .storage()
-                        .describe(
+                        .writeMetadata(
                                 known.offSiteCatalog()
                                         .findByName(copy.fileName())
                                         .orElse(copy),
@@ -138,12 +138,12 @@ final class OffSiteVerifier {
         }
     }
 
-    private String sha256(Snapshot copy, Brake cancel) throws IOException {
+    private String sha256(Snapshot copy, Cancellation cancel) throws IOException {
         try (var bytes = known.ports().storage().open(copy.fileName(), cancel)) {
             var sum = MessageDigest.getInstance("SHA-256");
             var buffer = new byte[BUFFER_BYTES];
             for (var count = bytes.read(buffer); count >= 0; count = bytes.read(buffer)) {
-                cancel.check();
+                cancel.throwIfCanceled();
                 sum.update(buffer, 0, count);
             }
             return HexFormat.of().formatHex(sum.digest());

@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,8 +36,8 @@ final class ScheduledSnapshotTaker {
         clock = known.clock();
     }
 
-    Snapshot take(Brake cancel) throws IOException {
-        cancel.check();
+    Snapshot take(Cancellation cancel) throws IOException {
+        cancel.throwIfCanceled();
         var check = new SnapshotSourceChooser(ports, clock, cancel);
         var seen = check.observe(known.lineage());
         if (seen.answered().stream().anyMatch(view -> view.status().version().generation() == Generation.V2)) {
@@ -86,12 +86,12 @@ final class ScheduledSnapshotTaker {
         }
     }
 
-    private Snapshot save(Url endpoint, Brake cancel) throws IOException {
-        cancel.check();
+    private Snapshot save(Url endpoint, Cancellation cancel) throws IOException {
+        cancel.throwIfCanceled();
         var name = ports.scheduledPrefix() + STAMP.format(clock.now()) + ".db";
         var watch = new TransferWatchdog(endpoint, cancel);
         var outcome = ports.source().save(name, endpoint, watch);
-        if (outcome instanceof Outcome.Done) {
+        if (outcome instanceof CallOutcome.Done) {
             return ports.findSnapshot(name)
                     .orElseThrow(() -> new IOException(name + " was gone right after I saved it"));
         }
@@ -101,29 +101,29 @@ final class ScheduledSnapshotTaker {
         }
         throw new IOException(
                 switch (outcome) {
-                    case Outcome.Refused(var why) -> why;
-                    case Outcome.NotNow(var why) -> why;
-                    case Outcome.Unknown(var why) -> why;
-                    case Outcome.Done _ -> "";
+                    case CallOutcome.Refused(var why) -> why;
+                    case CallOutcome.NotNow(var why) -> why;
+                    case CallOutcome.Unknown(var why) -> why;
+                    case CallOutcome.Done _ -> "";
                 });
     }
 
     /// A defragmentation that somebody else starts waits for our stream, and its member answers nobody meanwhile.
-    private final class TransferWatchdog implements SnapshotReader.Transfer {
+    private final class TransferWatchdog implements SnapshotReader.TransferListener {
         private final Url endpoint;
-        private final Brake cancel;
+        private final Cancellation cancel;
         private Duration lastCheck = clock.elapsed();
         private Optional<IOException> reason = Optional.empty();
 
-        TransferWatchdog(Url endpoint, Brake cancel) {
+        TransferWatchdog(Url endpoint, Cancellation cancel) {
             this.endpoint = endpoint;
             this.cancel = cancel;
         }
 
         @Override
-        public boolean goesOn(long bytes) {
+        public boolean shouldContinue(long bytes) {
             try {
-                cancel.check();
+                cancel.throwIfCanceled();
                 if (clock.elapsed().minus(lastCheck).compareTo(BETWEEN_CHECKS) >= 0) {
                     if (!ports.source().isAnswering(endpoint)) {
                         throw new IOException(endpoint + " stopped answering, as in a defragmentation, so I let go");

@@ -3,8 +3,8 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.OffSiteStorage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,10 +27,10 @@ final class SnapshotFetcher {
     private final SnapshotIndex known;
     private final SnapshotPorts ports;
     private final OffSiteCaller calls;
-    private final Brake cancel;
+    private final Cancellation cancel;
     private final Set<String> fetching = ConcurrentHashMap.newKeySet();
 
-    SnapshotFetcher(SnapshotIndex known, Executor threads, Brake cancel) {
+    SnapshotFetcher(SnapshotIndex known, Executor threads, Cancellation cancel) {
         this.known = known;
         this.cancel = cancel;
         ports = known.ports();
@@ -79,7 +79,7 @@ final class SnapshotFetcher {
                         + " may have a better snapshot than this one. I got none from there: " + IoErrorText.describe(e)
                         + "."));
             }
-            if (known.offSiteCatalog().all().size() < 2 || !storage.canOpen()) {
+            if (known.offSiteCatalog().all().size() < 2 || !storage.canDecrypt()) {
                 throw e;
             }
             return refusal(
@@ -97,8 +97,8 @@ final class SnapshotFetcher {
             return READY;
         }
         var isAdopted = file.isEmpty()
-                && (storage.isEmpty() || !ports.folder().broken().contains(name))
-                && ports.folder().adopt(name, known.clock().now());
+                && (storage.isEmpty() || !ports.folder().listResized().contains(name))
+                && ports.folder().importFile(name, known.clock().now());
         if (isAdopted || storage.isEmpty()) {
             return READY;
         }
@@ -128,7 +128,7 @@ final class SnapshotFetcher {
     private void fetch(Snapshot copy, Consumer<String> meanwhile) throws IOException {
         var storage = ports.storage();
         var name = copy.fileName();
-        if (!storage.canOpen()) {
+        if (!storage.canDecrypt()) {
             throw new IOException("I have only the public key. Set `key-file` under `copy-to`, and reload me");
         }
         ports.requireSpace(copy.bytes());
@@ -146,7 +146,7 @@ final class SnapshotFetcher {
                 }
                 return true;
             });
-        } catch (SecondPlace.DamagedCopy e) {
+        } catch (OffSiteStorage.DamagedCopy e) {
             known.noteDamagedCopy(name, IoErrorText.describe(e));
             throw new IOException("the copy of " + name + " is damaged: " + IoErrorText.describe(e), e);
         } finally {
@@ -163,10 +163,10 @@ final class SnapshotFetcher {
     }
 
     /// Millions of keys take minutes to count, and a restore does not wait for that.
-    private Brake withShortDeadline() {
+    private Cancellation withShortDeadline() {
         var end = known.clock().elapsed().plus(BRIEFLY);
         return () -> {
-            cancel.check();
+            cancel.throwIfCanceled();
             if (known.clock().elapsed().compareTo(end) > 0) {
                 throw new IOException("counting takes too long");
             }

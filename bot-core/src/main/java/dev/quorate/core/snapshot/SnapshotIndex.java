@@ -7,9 +7,9 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.OffSiteStorage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ final class SnapshotIndex {
     /// Those of another bot may have come after these files, but not after any later one.
     private final Set<String> filesAtStart;
     private final AtomicInteger notesWritten = new AtomicInteger();
-    private volatile List<SecondPlace.Listed> listed = List.of();
+    private volatile List<OffSiteStorage.ListedCopy> listed = List.of();
     private volatile Optional<SnapshotScheduleState.OffSiteListing> offSite = Optional.empty();
 
     /// Holds for one version of a copy.
@@ -102,7 +102,7 @@ final class SnapshotIndex {
     synchronized void updateMetadata(Snapshot snapshot, UnaryOperator<Provenance> change) throws IOException {
         var now = ports.findSnapshot(snapshot.fileName());
         if (now.isPresent()) {
-            ports.folder().note(now.get().with(change.apply(now.get().provenance())));
+            ports.folder().writeMetadata(now.get().with(change.apply(now.get().provenance())));
             notesWritten.incrementAndGet();
         }
     }
@@ -112,7 +112,7 @@ final class SnapshotIndex {
     }
 
     /// Counts the keys of the newest files that no restore test has counted.
-    void countKeys(int mostFiles, Brake cancel) throws IOException {
+    void countKeys(int mostFiles, Cancellation cancel) throws IOException {
         var waiting = files().stream()
                 .filter(one -> one.keyCount().isEmpty() && one.proof().isEmpty() && !uncountable.contains(one.sha256()))
                 .limit(mostFiles)
@@ -122,9 +122,9 @@ final class SnapshotIndex {
         }
     }
 
-    void countKeys(Snapshot file, Brake cancel) throws IOException {
-        cancel.check();
-        var count = ports.tester().keys(file, cancel);
+    void countKeys(Snapshot file, Cancellation cancel) throws IOException {
+        cancel.throwIfCanceled();
+        var count = ports.tester().countKeys(file, cancel);
         if (count.isPresent()) {
             updateMetadata(file, noted -> noted.withKeyCount(count.get()));
         } else {
@@ -132,7 +132,8 @@ final class SnapshotIndex {
         }
     }
 
-    List<SecondPlace.Listed> listOffSite(OffSiteCaller calls, Duration within, Brake cancel) throws IOException {
+    List<OffSiteStorage.ListedCopy> listOffSite(OffSiteCaller calls, Duration within, Cancellation cancel)
+            throws IOException {
         var storage = ports.storage();
         var own = fileNames();
         var found = calls.call(within, cancel, watched -> storage.list(own, watched));
@@ -150,14 +151,14 @@ final class SnapshotIndex {
         Predicate<Snapshot> isOwn = one ->
                 one.provenance().sequence().map(Provenance.Sequence::series).equals(series);
         var theirs = listed.stream()
-                .map(SecondPlace.Listed::snapshot)
+                .map(OffSiteStorage.ListedCopy::snapshot)
                 .filter(isOwn.negate())
                 .max(Comparator.comparingLong(Snapshot::sequenceNumber));
         if (series.isEmpty() || theirs.isEmpty()) {
             return;
         }
         var lastCopied = listed.stream()
-                .map(SecondPlace.Listed::snapshot)
+                .map(OffSiteStorage.ListedCopy::snapshot)
                 .filter(isOwn)
                 .mapToLong(Snapshot::sequenceNumber)
                 .max()
@@ -214,7 +215,7 @@ final class SnapshotIndex {
                 listed.stream().map(this::withKnownDamage).toList()));
     }
 
-    private Snapshot withKnownDamage(SecondPlace.Listed copy) {
+    private Snapshot withKnownDamage(OffSiteStorage.ListedCopy copy) {
         var noted = copy.snapshot();
         return Optional.ofNullable(damagedCopies.get(noted.fileName()))
                 .filter(damage -> damage.version().equals(copy.version()))

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.OffSiteStorage;
 
 /// What a cluster's rooms are told about its snapshots. `why` is always a clause.
 record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSchedule schedule) {
@@ -97,7 +97,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
                 "On my machine, run `quorate check`.");
     }
 
-    String copyWorks(SecondPlace storage) {
+    String copyWorks(OffSiteStorage storage) {
         return "Snapshots of " + ports.cluster() + " reach " + storage.name() + " again.";
     }
 

@@ -29,7 +29,7 @@ final class SnapshotNotifier {
         this.isWatched = isWatched;
         this.rooms = rooms;
         text = new SnapshotNoticeText(known, known.ports(), schedule);
-        toldKeys = new TreeSet<>(known.ports().folder().recall(SnapshotFolder.Memo.TOLD));
+        toldKeys = new TreeSet<>(known.ports().folder().readMemo(SnapshotFolder.Memo.TOLD));
         // A restart ends no fault.
         for (var fault : SnapshotScheduleState.Fault.values()) {
             var start = fault == SnapshotScheduleState.Fault.COPY
@@ -132,7 +132,7 @@ final class SnapshotNotifier {
     private void saveToldKeys() {
         var folder = known.ports().folder();
         try {
-            folder.remember(SnapshotFolder.Memo.TOLD, toldKeys);
+            folder.writeMemo(SnapshotFolder.Memo.TOLD, toldKeys);
         } catch (IOException e) {
             LOG.warn("a restart will repeat what I said of {}", folder.path(), e);
         }

@@ -2,9 +2,9 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.RestoreDrill;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.OffSiteStorage;
+import dev.quorate.core.port.RestoreTester;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
 import java.util.Optional;
@@ -15,8 +15,8 @@ public record SnapshotPorts(
         Optional<SnapshotSchedule> schedule,
         SnapshotSource source,
         SnapshotFolder folder,
-        RestoreDrill tester,
-        Optional<SecondPlace> offSiteStorage) {
+        RestoreTester tester,
+        Optional<OffSiteStorage> offSiteStorage) {
 
     /// Begins the names of scheduled snapshots.
     String scheduledPrefix() {
@@ -30,24 +30,24 @@ public record SnapshotPorts(
     }
 
     /// Only for a cluster that has off-site storage.
-    SecondPlace storage() {
+    OffSiteStorage storage() {
         return offSiteStorage.orElseThrow();
     }
 
     /// Throws unless the disk can take these bytes, and a run could still start afterwards.
     void requireSpace(long bytes) throws IOException {
-        var room = folder.room();
-        if (room.freeBytes() - bytes < room.neededBytes()) {
-            throw new IOException(
-                    "only " + room.text() + ", and I need " + Math.ceilDiv(bytes + room.neededBytes(), 1 << 20)
-                            + " MiB there so that a repair can still start");
+        var space = folder.space();
+        if (space.freeBytes() - bytes < space.neededBytes()) {
+            throw new IOException("only " + space.describeFree() + ", and I need "
+                    + Math.ceilDiv(bytes + space.neededBytes(), 1 << 20)
+                    + " MiB there so that a repair can still start");
         }
     }
 
     /// Also breaks off when the disk gets short of `bytes`, because others write to it too.
-    Brake cancelIfDiskLow(long bytes, Brake cancel) {
+    Cancellation cancelIfDiskLow(long bytes, Cancellation cancel) {
         return () -> {
-            cancel.check();
+            cancel.throwIfCanceled();
             requireSpace(bytes);
         };
     }

@@ -5,9 +5,9 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
 import java.io.IOException;
@@ -68,7 +68,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
             LocalSnapshotJob localJob, SnapshotNotifier notifier, Optional<OffSiteCopier> copier) {}
 
     /// The bot is shutting down, or another one leads. Nothing is missed by that.
-    static final class ShuttingDown extends Brake.GaveWay {
+    static final class ShuttingDown extends Cancellation.Preempted {
         private static final long serialVersionUID = 1;
 
         ShuttingDown() {
@@ -197,26 +197,26 @@ public final class SnapshotScheduler implements SnapshotProvider {
             LOG.error("the work on snapshots broke off", e);
             try {
                 tell.run();
-            } catch (Journal.JournalException unstored) {
+            } catch (AuditRecord.StoreException unstored) {
                 LOG.debug("nobody can be told", unstored);
             }
         }
     }
 
     /// A run of another cluster shares the bot's disk and network. One that waits for a person uses nothing.
-    private void yieldToRuns() throws Brake.GaveWay {
+    private void yieldToRuns() throws Cancellation.Preempted {
         requireLeadership();
         if (restores.get() > 0) {
-            throw new Brake.GaveWay("a restore needed a snapshot first");
+            throw new Cancellation.Preempted("a restore needed a snapshot first");
         }
         try {
             for (var run : context.open().get()) {
                 if (run.state() == RunState.RUNNING) {
-                    throw new Brake.GaveWay("I take none while a plan runs");
+                    throw new Cancellation.Preempted("I take none while a plan runs");
                 }
             }
-        } catch (Journal.JournalException _) {
-            throw new Brake.GaveWay("my record cannot be read");
+        } catch (AuditRecord.StoreException _) {
+            throw new Cancellation.Preempted("my record cannot be read");
         }
     }
 

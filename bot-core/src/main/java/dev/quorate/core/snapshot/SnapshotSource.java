@@ -7,11 +7,11 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.ForwardingEtcdReader;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader;
 import java.time.Duration;
 import java.util.List;
@@ -67,10 +67,10 @@ public final class SnapshotSource {
     }
 
     boolean lacksChange(StoredChange change, Url endpoint) {
-        return etcd.has(change, endpoint, READ) == Shared.NO;
+        return etcd.hasChange(change, endpoint, READ) == Shared.NO;
     }
 
-    Outcome save(String fileName, Url endpoint, SnapshotReader.Transfer transfer) {
+    CallOutcome save(String fileName, Url endpoint, SnapshotReader.TransferListener transfer) {
         return etcd.save(new EtcdCall.Save(fileName), endpoint, STILL, transfer);
     }
 }

@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Finds the members whose data is the cluster's, before a snapshot is taken from one of them.
-record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Brake cancel) {
+record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation cancel) {
     /// - `differing`: where the members with other data are
     record Candidate(
             EndpointView.Answered member,
@@ -64,7 +64,7 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Brake cancel) {
     private List<Candidate> compareHashes(ClusterState first, List<Url> spared) throws IOException {
         try {
             var seen = ports.source().withHashes(first, url -> !spared.contains(url) && mayContinue(), clock);
-            cancel.check();
+            cancel.throwIfCanceled();
             var all = seen.answered().stream()
                     .filter(EndpointView.Answered::isServing)
                     .sorted(Comparator.comparing(SnapshotSourceChooser::isLeader))
@@ -83,7 +83,7 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Brake cancel) {
 
     private boolean mayContinue() {
         try {
-            cancel.check();
+            cancel.throwIfCanceled();
             return true;
         } catch (IOException _) {
             return false;

@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.RestoreTester;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
 import java.util.HashSet;
@@ -25,8 +25,8 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     /// `hindrance` is why a restore test that should have run did not, as a clause.
     record Verdict(Proof proof, Optional<String> hindrance) {}
 
-    Verdict verify(Snapshot snapshot, Brake cancel) throws IOException {
-        var damage = ports.tester().damage(snapshot, cancel);
+    Verdict verify(Snapshot snapshot, Cancellation cancel) throws IOException {
+        var damage = ports.tester().findDamage(snapshot, cancel);
         if (damage.isPresent()) {
             return verdict(Proof.Kind.DAMAGED, damage.get());
         }
@@ -37,15 +37,15 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
         }
         try {
             return switch (restore(snapshot, cancel)) {
-                case RestoreDrill.Served served -> judgeRestored(snapshot, served, cancel);
-                case RestoreDrill.Rejected(var why) -> verdict(Proof.Kind.DAMAGED, why);
-                case RestoreDrill.NoProgram(var why) ->
+                case RestoreTester.Served served -> judgeRestored(snapshot, served, cancel);
+                case RestoreTester.Rejected(var why) -> verdict(Proof.Kind.DAMAGED, why);
+                case RestoreTester.NoProgram(var why) ->
                     new Verdict(readOnlyResult(snapshot, why, cancel), Optional.empty());
             };
-        } catch (Brake.GaveWay e) {
+        } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
-            cancel.check();
+            cancel.throwIfCanceled();
             var why = IoErrorText.describe(e);
             return new Verdict(readOnlyResult(snapshot, why, cancel), Optional.of(why));
         }
@@ -61,11 +61,11 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     }
 
     private Set<String> unfinishedTests() {
-        return ports.folder().recall(SnapshotFolder.Memo.UNFINISHED_TESTS);
+        return ports.folder().readMemo(SnapshotFolder.Memo.UNFINISHED_TESTS);
     }
 
     /// The attempt is noted first, because the kernel may kill the bot along with the test.
-    private RestoreDrill.Result restore(Snapshot snapshot, Brake cancel) throws IOException {
+    private RestoreTester.Result restore(Snapshot snapshot, Cancellation cancel) throws IOException {
         var before = unfinishedTests();
         var begun = new HashSet<>(before);
         begun.add(snapshot.fileName());
@@ -76,7 +76,7 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
             var result = ports.tester().restore(snapshot, hashAt, new DiskSpaceGuard(snapshot.bytes(), cancel));
             noteUnfinished(Set.of());
             return result;
-        } catch (RestoreDrill.OutOfMemory e) {
+        } catch (RestoreTester.OutOfMemory e) {
             throw e;
         } catch (IOException e) {
             noteUnfinished(before);
@@ -88,7 +88,7 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     private void noteUnfinished(Set<String> fileNames) throws IOException {
         var wasInterrupted = Thread.interrupted();
         try {
-            ports.folder().remember(SnapshotFolder.Memo.UNFINISHED_TESTS, fileNames);
+            ports.folder().writeMemo(SnapshotFolder.Memo.UNFINISHED_TESTS, fileNames);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -97,8 +97,8 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     }
 
     /// Retention needs the number of keys, to notice that somebody has deleted them.
-    private Proof readOnlyResult(Snapshot snapshot, String why, Brake cancel) throws IOException {
-        var keys = ports.tester().keys(snapshot, cancel);
+    private Proof readOnlyResult(Snapshot snapshot, String why, Cancellation cancel) throws IOException {
+        var keys = ports.tester().countKeys(snapshot, cancel);
         return toResult(
                 Proof.Kind.READ, why, keys.stream().mapToLong(KeyCount::keys).findFirst(), keys);
     }
@@ -113,7 +113,8 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
                 inFile.map(KeyCount::permanent).orElse(OptionalLong.empty()));
     }
 
-    private Verdict judgeRestored(Snapshot snapshot, RestoreDrill.Served served, Brake cancel) throws IOException {
+    private Verdict judgeRestored(Snapshot snapshot, RestoreTester.Served served, Cancellation cancel)
+            throws IOException {
         if (served.revision() < snapshot.revision()) {
             return verdict(
                     Proof.Kind.DAMAGED,
@@ -129,7 +130,7 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
                 ? "same hash as the member"
                 : served.hash().isPresent() ? "hash not compared, because of a compaction" : "no hash to compare";
         var detail = "etcd " + served.version() + ", " + hash;
-        var inFile = ports.tester().keys(snapshot, cancel);
+        var inFile = ports.tester().countKeys(snapshot, cancel);
         return new Verdict(toResult(Proof.Kind.RESTORED, detail, served.keys(), inFile), Optional.empty());
     }
 
@@ -139,18 +140,18 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
 
     /// Demands space for the whole copy and for a repair's snapshot before the copy is made. From then on it demands
     /// only what a run needs.
-    private final class DiskSpaceGuard implements Brake {
-        private final Brake cancel;
+    private final class DiskSpaceGuard implements Cancellation {
+        private final Cancellation cancel;
         private long wanted;
 
-        DiskSpaceGuard(long bytes, Brake cancel) {
+        DiskSpaceGuard(long bytes, Cancellation cancel) {
             this.cancel = cancel;
             wanted = 2 * bytes + LOG_BYTES;
         }
 
         @Override
-        public void check() throws IOException {
-            cancel.check();
+        public void throwIfCanceled() throws IOException {
+            cancel.throwIfCanceled();
             ports.requireSpace(wanted);
             wanted = 0;
         }

@@ -2,7 +2,7 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -87,7 +87,7 @@ final class FiringAlerts {
     List<Firing> now() {
         try {
             return current();
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.debug("the alerts of {} cannot be read: {}", cluster, e.getMessage());
             return List.of();
         }
@@ -109,7 +109,7 @@ final class FiringAlerts {
             if (markConfirmed(borneOut)) {
                 store();
             }
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.debug("the alerts of {} cannot be stored: {}", cluster, e.getMessage());
         }
     }

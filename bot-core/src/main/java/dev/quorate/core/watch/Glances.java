@@ -17,7 +17,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +164,7 @@ final class Glances {
     private ClusterState withPast(ClusterState seen) {
         try {
             return around.remembering().apply(seen);
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.warn("I watch {} without its past: {}", seen.name(), e.getMessage());
             return seen;
         }
@@ -271,7 +271,7 @@ final class Glances {
     private Vitals vitals(Url endpoint, Examination ports) {
         var read = ports.of(endpoint)
                 .filter(examined -> examined.latest().isPresent())
-                .orElseGet(() -> cluster.etcd().vitals(endpoint, Set.of(Vitals.Part.METRICS), DEADLINE));
+                .orElseGet(() -> cluster.etcd().readVitals(endpoint, Set.of(Vitals.Part.METRICS), DEADLINE));
         return last.flatMap(before -> before.seen().exam().of(endpoint))
                 .map(read::following)
                 .orElse(read);

@@ -43,7 +43,7 @@ final class HeartbeatFeed {
         var now = whyNotObserving();
         if (now.isEmpty()) {
             try {
-                receiver.feed();
+                receiver.sendHeartbeat();
             } catch (IOException e) {
                 now = Optional.of(String.valueOf(e.getMessage()));
             }

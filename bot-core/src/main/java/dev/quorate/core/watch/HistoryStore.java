@@ -2,7 +2,7 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -64,7 +64,7 @@ final class HistoryStore {
                     .filter(cluster -> isDue.test(cluster.getValue()))
                     .gather(Gatherers.windowFixed(CLUSTERS_IN_ONE_WRITE))
                     .forEach(this::write);
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.debug("the histories are not stored: {}", e.getMessage());
         }
     }

@@ -6,8 +6,8 @@ import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.IncidentJournal;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.run.Progress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ public final class IncidentRecorder {
 
     private static final int MOST_UNSTORED = 10_000;
 
-    private final IncidentJournal audit;
+    private final IncidentRecord audit;
     private final Function<ClusterName, List<Progress>> openRuns;
     private final Clock clock;
     private final Map<IncidentId, Incident> recent = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ public final class IncidentRecorder {
     /// Whether the last write failed, so that it may or may not have happened.
     private boolean isInDoubt;
 
-    public IncidentRecorder(IncidentJournal audit, Function<ClusterName, List<Progress>> openRuns, Clock clock) {
+    public IncidentRecorder(IncidentRecord audit, Function<ClusterName, List<Progress>> openRuns, Clock clock) {
         this.audit = audit;
         this.openRuns = openRuns;
         this.clock = clock;
@@ -63,7 +63,7 @@ public final class IncidentRecorder {
         for (var id : audit.activeSince(clock.now().minus(KEPT_AFTER_END))) {
             try {
                 remember(new Incident(audit.entries(id)));
-            } catch (Journal.JournalException e) {
+            } catch (AuditRecord.StoreException e) {
                 LOG.warn("{} cannot be read, so I do not continue it", id, e);
             }
         }
@@ -173,7 +173,7 @@ public final class IncidentRecorder {
                 write(next);
                 unstored.remove();
             }
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             if (!isInDoubt) {
                 LOG.error("an incident's events are not in the record yet, and wait in memory", e);
             }

@@ -31,7 +31,7 @@ record LightReads(HostNames names, EtcdReader etcd, HostReader hosts, RecentTime
     private record Etcd(EtcdReader etcd, boolean brief) implements ForwardingEtcdReader {
         @Override
         public EndpointView observe(Url endpoint, Duration deadline) {
-            return brief ? etcd.glance(endpoint, deadline) : etcd.observe(endpoint, deadline);
+            return brief ? etcd.poll(endpoint, deadline) : etcd.observe(endpoint, deadline);
         }
 
         @Override
@@ -40,7 +40,7 @@ record LightReads(HostNames names, EtcdReader etcd, HostReader hosts, RecentTime
         }
 
         @Override
-        public StoredMembers members(Url endpoint, Duration deadline) {
+        public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
             return new StoredMembers.Unread("that would read the whole database");
         }
 

@@ -7,8 +7,8 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Place;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -232,7 +232,7 @@ final class Messages {
                             "told/" + page,
                             all.values().stream().map(IncidentMessage::row).toList());
             isUnstored = false;
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             if (!isUnstored) {
                 LOG.error("what I tell of {} is not stored, so a restart may repeat it", page, e);
             }

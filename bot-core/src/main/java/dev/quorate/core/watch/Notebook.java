@@ -1,6 +1,6 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -276,13 +276,13 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         alerts.forEach(alert -> finder.apply(alert)
                 .ifPresent(name ->
                         byCluster.computeIfAbsent(name, _ -> new ArrayList<>()).add(alert)));
-        var failures = new ArrayList<Journal.JournalException>();
+        var failures = new ArrayList<AuditRecord.StoreException>();
         byCluster.forEach((name, own) -> {
             try {
                 if (Objects.requireNonNull(watches.get(name)).take(own)) {
                     lookSoon(name);
                 }
-            } catch (Journal.JournalException e) {
+            } catch (AuditRecord.StoreException e) {
                 failures.add(e);
             }
         });

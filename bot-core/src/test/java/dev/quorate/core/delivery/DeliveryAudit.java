@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.delivery.ScriptedClient.Standing;
 import dev.quorate.core.delivery.channel.ChannelMetadata;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.RunId;
 import java.util.List;
 import java.util.stream.Collectors;

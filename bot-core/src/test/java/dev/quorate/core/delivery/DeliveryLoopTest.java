@@ -9,7 +9,7 @@ import dev.quorate.core.delivery.channel.DeliveryContext;
 import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -174,7 +174,7 @@ public final class DeliveryLoopTest {
                 new DeliveryContext<>(
                         post.chat,
                         post.outbox,
-                        post.journal,
+                        post.auditRecord,
                         new MemoryJournal().store().spool(),
                         post.rendering,
                         _ -> List.of(),

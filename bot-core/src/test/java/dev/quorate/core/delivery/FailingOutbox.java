@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery;
 
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Outbox;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ record FailingOutbox(Outbox outbox, Predicate<String> unread, Consumer<Runnable>
     @Override
     public Optional<String> metadata(String chat, String key) {
         if (unread.test(key)) {
-            throw new JournalException("the store was busy for too long");
+            throw new StoreException("the store was busy for too long");
         }
         return outbox.metadata(chat, key);
     }

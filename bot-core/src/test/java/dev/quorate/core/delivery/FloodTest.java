@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.RunState;

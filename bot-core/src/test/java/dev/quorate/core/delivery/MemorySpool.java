@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
 import java.io.ByteArrayInputStream;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// An in-memory spool whose files can be removed.
-final class MemorySpool implements Spool {
+final class MemorySpool implements HostOutputSpool {
     private final Map<String, String> files = new HashMap<>();
 
     /// Appends these lines to the file.
@@ -35,7 +35,7 @@ final class MemorySpool implements Spool {
     }
 
     @Override
-    public Writing create(RunId run) {
+    public OutputFile create(RunId run) {
         throw new UnsupportedOperationException("tests put slices here themselves");
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.delivery.ScriptedClient.Standing;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;

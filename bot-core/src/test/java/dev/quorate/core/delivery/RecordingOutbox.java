@@ -1,6 +1,6 @@
 package dev.quorate.core.delivery;
 
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -62,7 +62,7 @@ final class RestartTest {
 
         var late = new VirtualDispatcher();
         late.approvers(_ -> List.of("U000000BOB"));
-        late.journal.append(
+        late.auditRecord.append(
                 RUN, 0, Samples.AT, new RunEvent.Proposed(Samples.request(), story.place()), _ -> List.of());
         Story.of(late, 1).card(0, RunState.WAITING, "c0");
         late.run(Duration.ofMinutes(1));
@@ -138,7 +138,7 @@ final class RestartTest {
     }
 
     private void journaled(RunEvent event) {
-        post.journal.append(RUN, events++, Samples.AT, event, _ -> List.of());
+        post.auditRecord.append(RUN, events++, Samples.AT, event, _ -> List.of());
     }
 
     private List<String> texts() {

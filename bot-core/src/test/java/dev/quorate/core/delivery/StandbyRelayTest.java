@@ -3,7 +3,7 @@ package dev.quorate.core.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.rehearsal.MemoryOutbox;
 import dev.quorate.core.run.Place;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.quorate.core.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;

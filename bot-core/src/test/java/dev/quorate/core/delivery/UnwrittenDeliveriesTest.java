@@ -2,8 +2,8 @@ package dev.quorate.core.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,7 +64,7 @@ final class UnwrittenDeliveriesTest {
             note.run();
         }
         if (fails) {
-            throw new JournalException("no space left on device");
+            throw new StoreException("no space left on device");
         }
     }
 }

@@ -7,11 +7,11 @@ import dev.quorate.core.delivery.channel.NextTurn;
 import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox.Outgoing;
-import dev.quorate.core.port.Spool;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.Outbox.Outgoing;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
@@ -37,11 +37,11 @@ public final class VirtualDispatcher {
     private record Due(Instant at, Place place, Notice notice) {}
 
     public final SettableClock clock = new SettableClock(START);
-    private final Clock steady = clock.steady();
+    private final Clock steady = clock.monotonic();
     public final ScriptedClient chat = new ScriptedClient(steady);
     public final RecordingOutbox outbox;
-    public final Journal journal;
-    private final Spool spool;
+    public final AuditRecord auditRecord;
+    private final HostOutputSpool spool;
     public final PlainRendering rendering = new PlainRendering();
     private final Deque<Due> plan = new ArrayDeque<>();
     private final Map<ChannelSender<String>, Instant> turns = new LinkedHashMap<>();
@@ -56,7 +56,7 @@ public final class VirtualDispatcher {
     public VirtualDispatcher(Store store) {
         outbox = new RecordingOutbox(store.outbox());
         spool = store.spool();
-        journal = store.journal();
+        auditRecord = store.journal();
         dispatcher = restarted();
     }
 
@@ -134,7 +134,7 @@ public final class VirtualDispatcher {
                 .getKey();
         try {
             turns.put(sender, sender.sendNext());
-        } catch (JournalException _) {
+        } catch (StoreException _) {
             turns.put(sender, at.plus(TROUBLE));
         }
     }
@@ -147,7 +147,7 @@ public final class VirtualDispatcher {
         var shop = new DeliveryContext<>(
                 chat,
                 outbox,
-                journal,
+                auditRecord,
                 spool,
                 rendering,
                 approvers,

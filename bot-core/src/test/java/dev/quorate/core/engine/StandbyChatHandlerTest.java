@@ -3,7 +3,7 @@ package dev.quorate.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.intake.RateLimit;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
@@ -40,16 +40,16 @@ final class StandbyChatHandlerTest {
                 .doesNotContain(said("U1", 100));
     }
 
-    private List<Incoming> kept() {
+    private List<IncomingMessage> kept() {
         return journal.store().inbox().kept();
     }
 
-    private static Incoming said(String account, int number) {
-        return new Incoming(
+    private static IncomingMessage said(String account, int number) {
+        return new IncomingMessage(
                 new Account("slack", account),
                 new Place("slack:C1", "t" + number),
                 "health",
-                Incoming.Manner.ADDRESSED,
+                IncomingMessage.Addressing.ADDRESSED,
                 Optional.of("Ev" + number));
     }
 }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.rehearsal.MemoryInbox;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -35,16 +35,20 @@ final class StandbyConsoleHandlerTest {
         return new StandbyConsoleHandler(chat, new Grammar(List.of()), kept, () -> leader, people, clock);
     }
 
-    private static Incoming said(String thread) {
-        return new Incoming(ALICE, new Place("console:ops", thread), "status");
+    private static IncomingMessage said(String thread) {
+        return new IncomingMessage(ALICE, new Place("console:ops", thread), "status");
     }
 
     @Test
     void what_is_said_is_kept_for_the_leader_under_its_thread_and_nothing_is_answered() {
         on(inbox).handle(said("t1"));
         assertThat(inbox.kept())
-                .containsExactly(new Incoming(
-                        ALICE, new Place("console:ops", "t1"), "status", Incoming.Manner.ADDRESSED, Optional.of("t1")));
+                .containsExactly(new IncomingMessage(
+                        ALICE,
+                        new Place("console:ops", "t1"),
+                        "status",
+                        IncomingMessage.Addressing.ADDRESSED,
+                        Optional.of("t1")));
         assertThat(chat.told()).isEmpty();
     }
 
@@ -64,9 +68,9 @@ final class StandbyConsoleHandlerTest {
     @Test
     void a_stop_is_kept_also_where_nobody_leads() {
         leader = Optional.empty();
-        var stop = new Incoming(ALICE, new Place("console:ops", "t1"), "stop");
+        var stop = new IncomingMessage(ALICE, new Place("console:ops", "t1"), "stop");
         on(inbox).handle(stop);
-        assertThat(inbox.kept()).extracting(Incoming::text).containsExactly("stop");
+        assertThat(inbox.kept()).extracting(IncomingMessage::text).containsExactly("stop");
         assertThat(chat.told()).singleElement().satisfies(told -> {
             assertThat(told.place()).isEqualTo(new Place("console:ops", "announcement"));
             assertThat(told.notice().text())
@@ -110,27 +114,27 @@ final class StandbyConsoleHandlerTest {
 
     private record Unreachable(Inbox inbox) implements Inbox {
         @Override
-        public boolean add(Incoming incoming, Instant at) {
-            throw new JournalException("the store is away");
+        public boolean add(IncomingMessage incoming, Instant at) {
+            throw new StoreException("the store is away");
         }
 
         @Override
-        public boolean claim(Incoming incoming) {
+        public boolean claim(IncomingMessage incoming) {
             return inbox.claim(incoming);
         }
 
         @Override
-        public void markDone(Incoming incoming) {
+        public void markDone(IncomingMessage incoming) {
             inbox.markDone(incoming);
         }
 
         @Override
-        public List<Incoming> kept() {
+        public List<IncomingMessage> kept() {
             return inbox.kept();
         }
 
         @Override
-        public List<Left> unfinished(Instant now) {
+        public List<UnfinishedMessage> unfinished(Instant now) {
             return inbox.unfinished(now);
         }
     }

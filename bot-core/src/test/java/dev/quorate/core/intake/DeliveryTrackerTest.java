@@ -2,7 +2,7 @@ package dev.quorate.core.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.rehearsal.MemoryInbox;
@@ -14,11 +14,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class DeliveryTrackerTest {
-    private static final Incoming STOP = new Incoming(
+    private static final IncomingMessage STOP = new IncomingMessage(
             new Account("slack", "U1"),
             new Place("slack:C1", "1"),
             "stop",
-            Incoming.Manner.ADDRESSED,
+            IncomingMessage.Addressing.ADDRESSED,
             Optional.of("Ev1"));
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));

@@ -3,7 +3,7 @@ package dev.quorate.core.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -86,7 +86,7 @@ final class MessageThrottleTest {
                 .count();
     }
 
-    private static Incoming said(Account account) {
-        return new Incoming(account, new Place("slack:C1", "t1"), "status");
+    private static IncomingMessage said(Account account) {
+        return new IncomingMessage(account, new Place("slack:C1", "t1"), "status");
     }
 }

@@ -89,10 +89,10 @@ public final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHo
     }
 
     @Override
-    public <T> Timed<T> timed(Supplier<T> wait) {
+    public <T> Measured<T> timed(Supplier<T> wait) {
         var before = own().lost;
         var result = wait.get();
-        return new Timed<>(result, own().lost.minus(before));
+        return new Measured<>(result, own().lost.minus(before));
     }
 
     @Override

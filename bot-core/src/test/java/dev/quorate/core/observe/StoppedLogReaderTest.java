@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class StoppedLogReaderTest {
     /// Brings etcd up just before each read of its log.
     private record Restarting(SimulatedCluster cluster) implements ForwardingHosts {
         @Override
-        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+        public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
             cluster.repairEtcd(1);
             return cluster.readLog(host, dataDirectory, deadline);
         }

@@ -13,7 +13,7 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -54,11 +54,11 @@ final class StoredDataReaderTest {
     /// The stopped member's last write changed an old key.
     private record Hosts(SimulatedCluster cluster, Deque<Shared> logs) implements ForwardingHosts {
         @Override
-        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-            var read = (LogRead.Read) cluster.readLog(host, dataDirectory, deadline);
+        public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
+            var read = (WalResult.Read) cluster.readLog(host, dataDirectory, deadline);
             var stored = read.database().orElseThrow();
             var update = stored.newest().map(change -> new StoredChange(change.key(), change.revision(), 1));
-            return new LogRead.Read(
+            return new WalResult.Read(
                     read.end(),
                     Optional.of(new DatabaseEnd(stored.revision(), stored.index(), update)
                             .logged(Optional.of(new LogEntry(2, stored.index(), 7)))));

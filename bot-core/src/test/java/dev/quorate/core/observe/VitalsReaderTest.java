@@ -15,10 +15,10 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.cluster.Vitals.Part;
 import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -99,16 +99,16 @@ final class VitalsReaderTest {
     /// Notes what is dialed, and denies whoever asks.
     private final class Noting implements ForwardingEtcd {
         @Override
-        public Vitals vitals(Url endpoint, Set<Part> parts, Duration deadline) {
+        public Vitals readVitals(Url endpoint, Set<Part> parts, Duration deadline) {
             parts.forEach(part -> asked.add(endpoint + " " + part));
             return parts.contains(Part.DENIAL)
                     ? new Vitals(
                             Credentials.NONE, new Contact.Untried(), Optional.of(Vitals.Denial.NOT_ROOT), List.of())
-                    : cluster.vitals(endpoint, parts, deadline);
+                    : cluster.readVitals(endpoint, parts, deadline);
         }
 
         @Override
-        public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
             throw new AssertionError("an examination changes nothing");
         }
 

@@ -11,17 +11,17 @@ public interface ForwardingEtcd extends EtcdPort, ForwardingEtcdReader {
     EtcdPort etcd();
 
     @Override
-    default EndpointView glance(Url endpoint, Duration deadline) {
+    default EndpointView poll(Url endpoint, Duration deadline) {
         return observe(endpoint, deadline);
     }
 
     @Override
-    default Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    default CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return call(call, via, still);
     }
 
     @Override
-    default Outcome call(EtcdCall call, Url via, Duration deadline) {
+    default CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return etcd().call(call, via, deadline);
     }
 }

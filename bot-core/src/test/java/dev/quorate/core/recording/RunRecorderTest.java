@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Witness;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Entry;
@@ -25,33 +25,37 @@ final class RunRecorderTest {
     private final MemoryJournal journal = new MemoryJournal();
     private final Notifier notifier = new Notifier(journal.store().outbox(), clock);
     private final RunRecorder runRecorder = new RunRecorder(
-            journal, notifier, new EndpointChooser(List.of()), new CheckpointSender(Witness.NOBODY, notifier), clock);
+            journal,
+            notifier,
+            new EndpointChooser(List.of()),
+            new CheckpointSender(CheckpointRecipients.NOBODY, notifier),
+            clock);
 
     /// The database failed over to a server that had not received the last plan.
     @Test
     void a_plan_that_the_store_has_lost_holds_up_no_vote_on_another() {
         var lost = new MemoryJournal();
-        var kept = new AtomicReference<Journal>(lost);
+        var kept = new AtomicReference<AuditRecord>(lost);
         var failing = new RunRecorder(
                 new Failover(kept),
                 notifier,
                 new EndpointChooser(List.of()),
-                new CheckpointSender(Witness.NOBODY, notifier),
+                new CheckpointSender(CheckpointRecipients.NOBODY, notifier),
                 clock);
         var run = failing.propose(SampleRuns.request(), SampleRuns.PLACE, List.of())
                 .run();
         kept.set(journal);
         var end = new RunEvent.Closed(RunState.EXPIRED, "Nobody decided.");
-        assertThatThrownBy(() -> failing.append(run, end)).isInstanceOf(JournalException.class);
+        assertThatThrownBy(() -> failing.append(run, end)).isInstanceOf(StoreException.class);
         assertThat(failing.openRuns()).isEmpty();
         assertThatThrownBy(() -> failing.append(run, end))
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining("has nothing of run " + run);
     }
 
-    private record Failover(AtomicReference<Journal> now) implements Journal {
+    private record Failover(AtomicReference<AuditRecord> now) implements AuditRecord {
         @Override
-        public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+        public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
             return now.get().append(run, after, at, event, outboxEntries);
         }
 

@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /// Holds the queued mishaps and the delayed actions that have not taken effect yet. Guarded by its cluster.
 final class InjectedFailures {
-    private record Late(Instant due, Supplier<Outcome> act) {}
+    private record Late(Instant due, Supplier<CallOutcome> act) {}
 
     private final Clock clock;
     private final Deque<Failure> coming = new ArrayDeque<>();
@@ -26,18 +26,18 @@ final class InjectedFailures {
     }
 
     /// Executes the action, subject to the next queued mishap. A late action takes effect after `lateness`.
-    Outcome make(Supplier<Outcome> act, Duration lateness, Duration deadline) {
+    CallOutcome make(Supplier<CallOutcome> act, Duration lateness, Duration deadline) {
         return switch (coming.poll()) {
             case null -> act.get();
             case ANSWER_LOST ->
-                new Outcome.Unknown(
+                new CallOutcome.Unknown(
                         "the answer was lost after " + act.get().getClass().getSimpleName());
-            case REQUEST_LOST -> new Outcome.Unknown(SimulatedEtcd.noAnswer(deadline));
+            case REQUEST_LOST -> new CallOutcome.Unknown(SimulatedEtcd.noAnswer(deadline));
             case LATE -> {
                 late.add(new Late(clock.now().plus(lateness), act));
-                yield new Outcome.Unknown(SimulatedEtcd.noAnswer(deadline));
+                yield new CallOutcome.Unknown(SimulatedEtcd.noAnswer(deadline));
             }
-            case NOT_NOW -> new Outcome.NotNow("etcdserver: unhealthy cluster");
+            case NOT_NOW -> new CallOutcome.NotNow("etcdserver: unhealthy cluster");
         };
     }
 

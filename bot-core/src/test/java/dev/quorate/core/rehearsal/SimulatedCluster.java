@@ -11,8 +11,8 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -274,12 +274,12 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     @Override
-    Outcome deliverCall(Supplier<Outcome> call, Duration deadline) {
+    CallOutcome deliverCall(Supplier<CallOutcome> call, Duration deadline) {
         return mishaps.make(call, CALL_LATENESS, deadline);
     }
 
     @Override
-    Outcome deliverAction(Supplier<Outcome> action, Duration deadline) {
+    CallOutcome deliverAction(Supplier<CallOutcome> action, Duration deadline) {
         return mishaps.make(action, ACTION_LATENESS, deadline);
     }
 

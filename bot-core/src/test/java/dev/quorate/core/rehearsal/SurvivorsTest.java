@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -41,15 +41,15 @@ final class SurvivorsTest {
         cluster.freeze(2);
         cluster.wipe(3);
         for (var number = 1; number <= 3; number++) {
-            assertThat(read(number)).isInstanceOf(LogRead.NotRead.class);
+            assertThat(read(number)).isInstanceOf(WalResult.NotRead.class);
         }
     }
 
     private LogEnd end(int number) {
-        return ((LogRead.Read) read(number)).end();
+        return ((WalResult.Read) read(number)).end();
     }
 
-    private LogRead read(int number) {
+    private WalResult read(int number) {
         return cluster.readLog(new Address("10.0.1." + number), "/var/lib/etcd2", Duration.ofSeconds(1));
     }
 }

@@ -11,10 +11,10 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -80,7 +80,7 @@ final class ElectionTimeoutTest {
                 scene.state(),
                 List.of(),
                 Duration.ofMinutes(1),
-                SnapshotReader.Transfer.TO_THE_END);
+                SnapshotReader.TransferListener.TO_THE_END);
         return etcd.deadlines.getFirst();
     }
 
@@ -89,14 +89,14 @@ final class ElectionTimeoutTest {
         private final List<Duration> deadlines = new ArrayList<>();
 
         @Override
-        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
             return Shared.UNKNOWN;
         }
 
         @Override
-        public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
             deadlines.add(deadline);
-            return new Outcome.Done(List.of());
+            return new CallOutcome.Done(List.of());
         }
 
         @Override

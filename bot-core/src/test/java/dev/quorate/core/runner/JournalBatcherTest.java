@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Slice;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ final class JournalBatcherTest {
         return IntStream.range(from, to).mapToObj(i -> "line " + i).toList();
     }
 
-    private static final class Paper implements Spool.Writing {
+    private static final class Paper implements HostOutputSpool.OutputFile {
         private final List<String> lines = new ArrayList<>();
         private int cut;
         private boolean closed;
@@ -135,9 +135,9 @@ final class JournalBatcherTest {
         private Consumer<String> line = _ -> {};
 
         @Override
-        public Following follow(Address host, String unit, Consumer<String> sink) {
+        public JournalTail followJournal(Address host, String unit, Consumer<String> sink) {
             line = sink;
-            return Following.NONE;
+            return JournalTail.NONE;
         }
 
         @Override

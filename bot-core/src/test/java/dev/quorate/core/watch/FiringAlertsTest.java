@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.plan.Planner;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -66,12 +66,12 @@ final class FiringAlertsTest {
         var alerts = alertsIn((Outbox) Proxy.newProxyInstance(
                 Outbox.class.getClassLoader(), new Class<?>[] {Outbox.class}, (_, method, given) -> {
                     if (method.getName().equals("delivered")) {
-                        throw new Journal.JournalException("the disk is full", new IOException());
+                        throw new AuditRecord.StoreException("the disk is full", new IOException());
                     }
                     return method.invoke(outbox, given);
                 }));
         assertThatThrownBy(() -> alerts.take(List.of(alert("etcdNoLeader")), _ -> ""))
-                .isInstanceOf(Journal.JournalException.class);
+                .isInstanceOf(AuditRecord.StoreException.class);
         alerts.confirm(_ -> true);
         assertThat(alerts.now()).singleElement().matches(Firing::confirmed);
     }

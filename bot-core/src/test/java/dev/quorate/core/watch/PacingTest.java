@@ -156,8 +156,8 @@ final class PacingTest {
         }
 
         @Override
-        public <T> Timed<T> timed(Supplier<T> wait) {
-            return new Timed<>(wait.get(), Duration.ofSeconds(1));
+        public <T> Measured<T> timed(Supplier<T> wait) {
+            return new Measured<>(wait.get(), Duration.ofSeconds(1));
         }
 
         @Override

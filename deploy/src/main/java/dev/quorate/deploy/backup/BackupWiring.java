@@ -14,7 +14,7 @@ import dev.quorate.backup.S3Credentials;
 import dev.quorate.backup.Shelf;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotSource;
@@ -40,7 +40,7 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
                 new SnapshotSource(etcd, cluster.inventory().endpoints()),
                 new SnapshotDirectory(folderOf(store, cluster)),
                 new ProgramDrill(drills(), programs(), clock),
-                secondPlace().map(SecondPlace.class::cast));
+                secondPlace().map(OffSiteStorage.class::cast));
     }
 
     /// Beside the snapshots, so that it is on the disk whose space is watched.

@@ -9,7 +9,7 @@ import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Progress;
 import dev.quorate.deploy.yaml.SecretFile;
 import java.io.IOException;

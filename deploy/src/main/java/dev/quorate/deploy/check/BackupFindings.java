@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.network.ConnectionBlocked;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.snapshot.IoErrorText;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.backup.BackupWiring;
@@ -63,12 +63,12 @@ record BackupFindings(BackupWiring wiring, ClusterState seen) {
 
     private CheckLine tried(EncryptedPlace place) {
         try {
-            var copies = place.list(Brake.NEVER).size();
+            var copies = place.list(Cancellation.NEVER).size();
             var works = about(place.name() + " can be written and read, and holds " + Amounts.count(copies, "snapshot")
                     + (place.shelf() instanceof BucketShelf s3
                             ? "; credentials from " + s3.bucket().credentials().origin()
                             : "")
-                    + (place.canOpen() ? "" : "; a restore from there needs `key-file`"));
+                    + (place.canDecrypt() ? "" : "; a restore from there needs `key-file`"));
             return place.tryOut()
                     .map(why -> CheckLine.warn(
                             works + ". Deleting fails: " + why, "allow it, or remove old copies yourself"))

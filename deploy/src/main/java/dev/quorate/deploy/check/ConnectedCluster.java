@@ -5,10 +5,10 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.DnsResolver;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Resolver;
 import java.time.Duration;
 
 /// A cluster and the connections to it, under its configured names.
@@ -20,7 +20,7 @@ public record ConnectedCluster(Inventory inventory, EtcdPort etcd, HostPort host
     }
 
     /// The cluster under its members' names, as the engine observes it.
-    public ClusterPorts watched(Resolver resolver) {
+    public ClusterPorts watched(DnsResolver resolver) {
         return ClusterPorts.of(inventory, etcd, hosts, resolver);
     }
 }

@@ -11,8 +11,8 @@ import dev.quorate.core.planning.OverlapFinder;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Resolver;
+import dev.quorate.core.port.DnsResolver;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.recording.LineageReader;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.store.OpenStore;
@@ -34,14 +34,14 @@ public final class Drills {
     private static final Logger LOG = LoggerFactory.getLogger(Drills.class);
 
     private final Configuration configuration;
-    private final Resolver resolver;
+    private final DnsResolver resolver;
     private final Clock clock;
     private final RepairPreflight drill;
     private final OverlapFinder overlaps;
     private final Map<ClusterName, Lineage> lineages;
     private final Map<ClusterName, OverlapFinder.ObservedCluster> looked = new ConcurrentHashMap<>();
 
-    public Drills(Configuration configuration, Resolver resolver, Clock clock) {
+    public Drills(Configuration configuration, DnsResolver resolver, Clock clock) {
         this.configuration = configuration;
         this.resolver = resolver;
         this.clock = clock;
@@ -56,7 +56,7 @@ public final class Drills {
             var recorded = new LineageReader(journal);
             return configuration.clusters().stream()
                     .collect(Collectors.toMap(one -> one.inventory().name(), one -> recorded.read(one.inventory())));
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             LOG.debug("the preflight checks go without the audit record", e);
             return Map.of();
         }

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.check;
 
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.journal.SqlJournal;
@@ -34,7 +34,7 @@ final class StoreFindings {
         var findings = new ArrayList<CheckLine>();
         try (var journal = OpenStore.forReading(store)) {
             findings.add(onRecord("store " + store.address(), journal));
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             findings.add(CheckLine.fail(
                     "store: " + e.getMessage(),
                     "check the database server; if the database is new, the first start of the bot creates its"
@@ -70,7 +70,7 @@ final class StoreFindings {
         }
         try (var journal = SqliteJournal.openForReading(file)) {
             return onRecord("store " + file, journal);
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             return CheckLine.fail(
                     "store " + file + ": " + e.getMessage(),
                     "keep a copy of the file, then repair it or restore a backup");
@@ -85,18 +85,19 @@ final class StoreFindings {
 
     private static CheckLine space(Path folder) {
         try {
-            return space(new StateDisk(folder).room());
-        } catch (JournalException e) {
+            return space(new StateDisk(folder).space());
+        } catch (StoreException e) {
             return CheckLine.fail("store: " + e.getMessage(), "check the store's disk; until then no run can start");
         }
     }
 
-    static CheckLine space(Disk.Room room) {
-        var what = "store: " + room.text();
-        if (room.isShort()) {
-            return CheckLine.fail(what, "free some space; no run starts unless " + room.needed() + " are free");
+    static CheckLine space(Disk.Space space) {
+        var what = "store: " + space.describeFree();
+        if (space.isLow()) {
+            return CheckLine.fail(
+                    what, "free some space; no run starts unless " + space.describeNeeded() + " are free");
         }
-        return room.freeBytes() < LITTLE_SPACE
+        return space.freeBytes() < LITTLE_SPACE
                 ? CheckLine.warn(what, "free some space; the clusters' snapshots are saved there")
                 : CheckLine.ok(what);
     }

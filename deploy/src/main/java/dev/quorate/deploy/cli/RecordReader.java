@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.incident.IncidentId;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunId;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.RunSelector;
@@ -28,7 +28,7 @@ record RecordReader(Path config, Streams streams) {
     int withJournal(ToIntFunction<SqlJournal> reader) {
         try (var journal = OpenStore.forReading(ConfigurationFile.readStore(config))) {
             return reader.applyAsInt(journal);
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             return streams.failed(String.valueOf(e.getMessage()));
         }
     }

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.journal.Backup;
@@ -35,7 +35,7 @@ record RecordRestoreCommand(Arguments given, Streams streams) implements Command
             lines.add("The bot will end the plans and runs that are open in it, and change nothing.");
             lines.add("Start the bot:  systemctl start quorate");
             return streams.print(lines);
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             return streams.failed(String.valueOf(e.getMessage()));
         }
     }

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.RecordFile;
@@ -45,7 +45,7 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
     private int ofBackup(Path file, Optional<Checkpoint> witness) {
         try (var journal = SqliteJournal.openForReading(file)) {
             return told(file.toString(), verified(journal, witness), doubts(file, journal));
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             return streams.failed(String.valueOf(e.getMessage()));
         }
     }

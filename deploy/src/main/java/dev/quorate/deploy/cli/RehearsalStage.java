@@ -11,7 +11,7 @@ import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.core.rehearsal.RehearsalCluster;
 import dev.quorate.core.rehearsal.Roster;
@@ -106,7 +106,7 @@ final class RehearsalStage implements AutoCloseable {
 
     /// A new link that signs alice in. Empty if there is no page.
     Optional<String> link() {
-        return site.map(page -> page.entrance().link(account("alice"), ROOM));
+        return site.map(page -> page.entrance().createLink(account("alice"), ROOM));
     }
 
     /// A sandbox may forbid ports, and the story can do without the page.

@@ -4,9 +4,9 @@ import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.IncidentReader;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Entrance;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.SignInLinks;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.watch.Watch;
@@ -72,17 +72,18 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
                     var journal = SqliteJournal.open(folder.resolve("record.db"))) {
                 return rehearsal.serve(journal.store(), stage -> rehearsal.play(stage, journal, config));
             }
-        } catch (IOException | Journal.JournalException e) {
+        } catch (IOException | AuditRecord.StoreException e) {
             return streams.failed("the record of the rehearsal cannot be written: " + e.getMessage());
         }
     }
 
-    private int play(RehearsalStage stage, Journal journal, Path config) throws InterruptedException {
+    private int play(RehearsalStage stage, AuditRecord auditRecord, Path config) throws InterruptedException {
         if (say("alice", "replace member 10.0.1.2 because its disk was wiped", "--no-wait") != Exit.GOOD) {
             return Exit.BAD;
         }
-        var plan =
-                Progress.of(journal.entries(journal.runs().getFirst())).digest().brief();
+        var plan = Progress.of(auditRecord.entries(auditRecord.runs().getFirst()))
+                .digest()
+                .brief();
         var code = say("bob", "approve " + plan);
         streams.print(List.of(""));
         if (code == Exit.GOOD && !printIncident(Notice.Incident.Stage.OVER)) {
@@ -147,7 +148,8 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
         stage.link()
                 .ifPresent(link -> streams.print(List.of(
                         "",
-                        "The web page. This link signs you in once, within " + Entrance.VALID.toMinutes() + " minutes:",
+                        "The web page. This link signs you in once, within " + SignInLinks.VALID.toMinutes()
+                                + " minutes:",
                         "  " + link)));
     }
 

@@ -4,7 +4,7 @@ import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.SighupHandler;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.serve.CannotStart;
@@ -76,7 +76,7 @@ final class Serving {
             }
             exit.set(Exit.BAD);
             return Exit.BAD;
-        } catch (CannotListen | CannotStart | JournalException e) {
+        } catch (CannotListen | CannotStart | StoreException e) {
             LOG.debug("the bot did not start", e);
             return streams.failed(String.valueOf(e.getMessage()));
         }

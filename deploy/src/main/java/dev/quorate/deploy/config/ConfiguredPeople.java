@@ -32,7 +32,7 @@ public final class ConfiguredPeople implements People {
 
     /// If one user speaks as another, the account's ID may be a login or a person's name.
     @Override
-    public Optional<Person> whois(Account account) {
+    public Optional<Person> findByAccount(Account account) {
         if (account.by().isEmpty()) {
             return Optional.ofNullable(byAccount.get(account.withoutLogin()))
                     .filter(person ->
@@ -40,13 +40,13 @@ public final class ConfiguredPeople implements People {
         }
         return allowAs
                 ? Optional.ofNullable(byAccount.get(new Account(account.chat(), account.id())))
-                        .or(() -> named(account.id()))
+                        .or(() -> findByName(account.id()))
                 : Optional.empty();
     }
 
     /// A login that is not listed still counts against somebody of that name, who may have only a chat account here.
     private Optional<Person> owner(String login) {
-        return Optional.ofNullable(byAccount.get(new Account(LOGINS, login))).or(() -> named(login));
+        return Optional.ofNullable(byAccount.get(new Account(LOGINS, login))).or(() -> findByName(login));
     }
 
     @Override
@@ -63,7 +63,7 @@ public final class ConfiguredPeople implements People {
     }
 
     @Override
-    public Optional<Person> named(String name) {
+    public Optional<Person> findByName(String name) {
         return Optional.ofNullable(byName.get(name));
     }
 

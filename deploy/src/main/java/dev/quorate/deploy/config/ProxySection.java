@@ -51,7 +51,7 @@ final class ProxySection {
         var logins = new HashMap<String, String>();
         field.section(LOGINS).values().forEach((login, at) -> {
             var person = at.text("a name under people");
-            if (people.named(person).isEmpty()) {
+            if (people.findByName(person).isEmpty()) {
                 at.note("there is no such person under people; remove this login, or add the person");
             }
             logins.put(login, person);

@@ -3,7 +3,7 @@ package dev.quorate.deploy.record;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunId;
 import dev.quorate.journal.SqlJournal;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class IncidentExport {
         IncidentHistory history;
         try {
             history = IncidentHistory.read(id, journal.incidents(), journal);
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             return List.of(RunExport.asStored(journal, asRun, e).toPrettyString());
         }
         var state = history.incident().isOpen() ? "open" : "over";

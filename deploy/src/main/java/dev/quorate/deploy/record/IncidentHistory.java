@@ -7,8 +7,8 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.IncidentJournal;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
@@ -31,20 +31,20 @@ public record IncidentHistory(Incident incident, List<List<Entry>> runs) {
     }
 
     /// A plan that cannot be read keeps only its line in the incident.
-    public static IncidentHistory read(IncidentId id, IncidentJournal incidents, Journal journal) {
+    public static IncidentHistory read(IncidentId id, IncidentRecord incidents, AuditRecord auditRecord) {
         var incident = new Incident(incidents.entries(id));
         return new IncidentHistory(
                 incident,
                 incident.plans().stream()
-                        .map(plan -> entries(plan, journal))
+                        .map(plan -> entries(plan, auditRecord))
                         .filter(entries -> !entries.isEmpty())
                         .toList());
     }
 
-    private static List<Entry> entries(IncidentEvent.PlanAsked plan, Journal journal) {
+    private static List<Entry> entries(IncidentEvent.PlanAsked plan, AuditRecord auditRecord) {
         try {
-            return journal.entries(plan.run());
-        } catch (Journal.JournalException _) {
+            return auditRecord.entries(plan.run());
+        } catch (AuditRecord.StoreException _) {
             return List.of();
         }
     }

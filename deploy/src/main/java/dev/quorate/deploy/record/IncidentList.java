@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.IncidentJournal;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.IncidentRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +17,7 @@ public final class IncidentList {
     private final List<RunList.Row> rows = new ArrayList<>();
 
     /// It reads no further than the first incident that was opened before the filter's time.
-    public IncidentList(IncidentJournal journal, RunList.Filter filter) {
+    public IncidentList(IncidentRecord journal, RunList.Filter filter) {
         for (var id : journal.all()) {
             if (rows.size() == filter.limit()) {
                 break;
@@ -30,7 +30,7 @@ public final class IncidentList {
                 if (filter.cluster().stream().allMatch(incident.opened().cluster()::equalsIgnoreCase)) {
                     rows.add(row(incident));
                 }
-            } catch (JournalException e) {
+            } catch (StoreException e) {
                 rows.add(unreadable(id, String.valueOf(e.getMessage())));
             }
         }

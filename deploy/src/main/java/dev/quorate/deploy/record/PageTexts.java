@@ -1,6 +1,6 @@
 package dev.quorate.deploy.record;
 
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Entry;
 import dev.quorate.http.page.RunTexts;
 import java.util.List;

@@ -7,9 +7,9 @@ import dev.quorate.core.notice.RunSummary;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.picture.PngImage;
 import dev.quorate.core.picture.QuorumPicture;
-import dev.quorate.core.port.IncidentJournal;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
@@ -51,11 +51,11 @@ public final class RunExport {
     }
 
     /// Lets Markdown and HTML tell of the incidents that the run was part of. One that cannot be read is left out.
-    public RunExport withIncidents(IncidentJournal recorded, Journal journal) {
+    public RunExport withIncidents(IncidentRecord recorded, AuditRecord auditRecord) {
         for (var id : recorded.withPlan(last.run())) {
             try {
-                incidents.add(new IncidentExport(IncidentHistory.read(id, recorded, journal), veil));
-            } catch (JournalException e) {
+                incidents.add(new IncidentExport(IncidentHistory.read(id, recorded, auditRecord), veil));
+            } catch (StoreException e) {
                 LOG.warn("{} is left out of the export: {}", id, e.getMessage());
             }
         }
@@ -71,12 +71,12 @@ public final class RunExport {
     public static ObjectNode json(SqlJournal journal, RunId run) {
         try {
             return new RunExport(journal.entries(run), journal.sealed(run)).json();
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             return asStored(journal, run, e);
         }
     }
 
-    static ObjectNode asStored(SqlJournal journal, RunId run, JournalException unreadable) {
+    static ObjectNode asStored(SqlJournal journal, RunId run, StoreException unreadable) {
         var sealed = journal.sealed(run);
         if (sealed.isEmpty()) {
             throw unreadable;

@@ -3,8 +3,8 @@ package dev.quorate.deploy.record;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
@@ -52,13 +52,13 @@ public final class RunList {
                 !headings.isEmpty());
     }
 
-    private static Optional<Row> rowSince(Instant since, RunHeading one, Journal journal) {
+    private static Optional<Row> rowSince(Instant since, RunHeading one, AuditRecord auditRecord) {
         var time = time(one);
         return time.filter(since::isAfter).isPresent()
                 ? Optional.empty()
                 : Optional.of(time.flatMap(
                                 at -> one.end().filter(RunList::isPlain).map(end -> row(one, at, end, end.state())))
-                        .orElseGet(() -> row(journal, one.run())));
+                        .orElseGet(() -> row(auditRecord, one.run())));
     }
 
     private static Optional<Instant> time(RunHeading heading) {
@@ -70,11 +70,11 @@ public final class RunList {
     }
 
     /// Lists a damaged run, or one from a newer version, as unreadable, so that it does not hide the others.
-    private static Row row(Journal journal, RunId run) {
+    private static Row row(AuditRecord auditRecord, RunId run) {
         try {
-            var entries = journal.entries(run);
+            var entries = auditRecord.entries(run);
             return entries.isEmpty() ? unreadable(run.value(), "it has no events") : row(entries);
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             return unreadable(run.value(), String.valueOf(e.getMessage()));
         }
     }

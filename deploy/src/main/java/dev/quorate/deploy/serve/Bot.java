@@ -12,8 +12,8 @@ import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Witness;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.watch.Paging;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
@@ -268,7 +268,7 @@ final class Bot {
         if (store.mayAct()) {
             try {
                 work.run();
-            } catch (JournalException e) {
+            } catch (StoreException e) {
                 LOG.debug("left out, for the store is away", e);
             }
         }
@@ -309,10 +309,10 @@ final class Bot {
     }
 
     /// Also writes the line to our own log. If systemd's journal is forwarded, that is another witness.
-    private Witness witness() {
+    private CheckpointRecipients witness() {
         var witnesses = configuration.witnesses();
         var syslog = witnesses.syslog().map(at -> open(new Syslog(at)));
-        return new Witness(witnesses.rooms(), line -> {
+        return new CheckpointRecipients(witnesses.rooms(), line -> {
             LOG.info("{}", line);
             syslog.ifPresent(log -> log.send(line));
         });

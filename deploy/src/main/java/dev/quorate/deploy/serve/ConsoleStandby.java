@@ -8,8 +8,8 @@ import dev.quorate.core.engine.StandbyConsoleHandler;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
 import dev.quorate.deploy.config.Chats;
 import dev.quorate.deploy.config.Configuration;
@@ -87,7 +87,7 @@ final class ConsoleStandby implements AutoCloseable {
                 say("This bot reads the store again.");
             }
             isAway = false;
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             reportOutage(e);
         } catch (RuntimeException e) {
             LOG.error("what the leader tells was left out once", e);
@@ -96,7 +96,7 @@ final class ConsoleStandby implements AutoCloseable {
     }
 
     /// Reports an outage once, not three times a second. An error caused by `close` interrupting a query is ignored.
-    private void reportOutage(JournalException why) {
+    private void reportOutage(StoreException why) {
         if (!isAway && !looking.isInterrupted()) {
             LOG.warn("what the leader tells cannot be read", why);
             say("This bot cannot read the store: " + why.getMessage()

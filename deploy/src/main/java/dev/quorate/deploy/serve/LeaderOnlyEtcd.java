@@ -1,28 +1,28 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcdReader;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /// Refuses changes to etcd once this bot has lost leadership. The database cannot keep a stalled bot away from etcd,
 /// so the bot checks its own clock right before each change.
 record LeaderOnlyEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort, ForwardingEtcdReader {
-    static final Outcome LEADS_NO_MORE =
-            new Outcome.Refused("this bot does not lead any more, so it did nothing; the one that leads looks");
+    static final CallOutcome LEADS_NO_MORE =
+            new CallOutcome.Refused("this bot does not lead any more, so it did nothing; the one that leads looks");
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return mayAct.getAsBoolean() ? etcd.call(call, via, deadline) : LEADS_NO_MORE;
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return mayAct.getAsBoolean()
-                ? etcd.save(call, via, still, bytes -> mayAct.getAsBoolean() && transfer.goesOn(bytes))
+                ? etcd.save(call, via, still, bytes -> mayAct.getAsBoolean() && transfer.shouldContinue(bytes))
                 : LEADS_NO_MORE;
     }
 }

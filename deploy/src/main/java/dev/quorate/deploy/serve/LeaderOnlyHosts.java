@@ -2,23 +2,23 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ForwardingHostReader;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /// Refuses actions on hosts once this bot has lost leadership, like LeaderOnlyEtcd.
 record LeaderOnlyHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort, ForwardingHostReader {
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
         return mayAct.getAsBoolean() ? hosts.act(action, deadline) : LeaderOnlyEtcd.LEADS_NO_MORE;
     }
 
     @Override
-    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
         return mayAct.getAsBoolean()
-                ? hosts.actAndLook(action, focus, deadline)
-                : Acted.blindly(LeaderOnlyEtcd.LEADS_NO_MORE);
+                ? hosts.actAndObserve(action, focus, deadline)
+                : ActionResult.withoutView(LeaderOnlyEtcd.LEADS_NO_MORE);
     }
 }

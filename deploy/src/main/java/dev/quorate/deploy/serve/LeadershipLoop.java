@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.store.LeaderElection;
@@ -143,7 +143,7 @@ public final class LeadershipLoop {
                 try {
                     start(term.open(), () -> election.giveBack(term));
                     LOG.warn("this bot leads no more: {}", term.awaitEnd());
-                } catch (JournalException e) {
+                } catch (StoreException e) {
                     LOG.warn("the turn did not begin, for the store did not do what was asked; another is tried", e);
                     endStandby();
                     // Releases the lease before the pause. If it did so afterward, this bot would be the first to

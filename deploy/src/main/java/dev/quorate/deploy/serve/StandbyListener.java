@@ -4,7 +4,7 @@ import dev.quorate.chat.console.CannotListen;
 import dev.quorate.core.engine.StandbyChatHandler;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;

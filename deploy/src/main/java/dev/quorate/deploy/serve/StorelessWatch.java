@@ -13,7 +13,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.watch.Notebook;
@@ -55,7 +55,7 @@ final class StorelessWatch implements AutoCloseable {
     private final Clock clock;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Map<ClusterName, Instant> quiets = Map.of();
-    private IncidentJournal incidents = IncidentJournal.NONE;
+    private IncidentRecord incidents = IncidentRecord.NONE;
     private Duration closedAt = Duration.ZERO;
     private boolean isOn;
 
@@ -72,8 +72,8 @@ final class StorelessWatch implements AutoCloseable {
 
     /// Returns the critical incidents since the last `start`, and forgets them. Call it after `close`.
     synchronized List<Incident> takeIncidents() {
-        var seen = clock.elapsed().minus(closedAt).compareTo(UNTIL_LEADING) < 0 ? incidents : IncidentJournal.NONE;
-        incidents = IncidentJournal.NONE;
+        var seen = clock.elapsed().minus(closedAt).compareTo(UNTIL_LEADING) < 0 ? incidents : IncidentRecord.NONE;
+        incidents = IncidentRecord.NONE;
         return seen.all().reversed().stream()
                 .map(id -> new Incident(seen.entries(id)))
                 .filter(incident -> incident.eventsOf(IncidentEvent.Called.class).stream()

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.etcd.EtcdAccess;
@@ -82,11 +82,12 @@ public final class Discovery {
         return urls(tls().isPresent(), inventory);
     }
 
-    Found find(List<Url> urls, List<Optional<Tunnel>> ways) throws CannotSetUp {
+    Found find(List<Url> urls, List<Optional<SshTunnelPort>> ways) throws CannotSetUp {
         return find(urls, tls(), ways);
     }
 
-    private Found find(List<Url> urls, Optional<EtcdAccess.Tls> tls, List<Optional<Tunnel>> ways) throws CannotSetUp {
+    private Found find(List<Url> urls, Optional<EtcdAccess.Tls> tls, List<Optional<SshTunnelPort>> ways)
+            throws CannotSetUp {
         var login = login();
         var failures = new ArrayList<EndpointView.Silent>();
         for (var way : ways) {
@@ -136,7 +137,7 @@ public final class Discovery {
 
     /// The folder is a dummy, because discovery saves no snapshot.
     private static EtcdAccess access(
-            Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login, Optional<Tunnel> way) {
+            Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login, Optional<SshTunnelPort> way) {
         return new EtcdAccess(tls, login, Path.of("/nonexistent"), new EventLoops(), way);
     }
 

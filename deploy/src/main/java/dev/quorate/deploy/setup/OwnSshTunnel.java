@@ -1,7 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.host.SshTunnel;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Reaches etcd with the person's own `ssh`, because the bot has no login yet. Each connection is one `ssh -W`.
-final class OwnSshTunnel implements Tunnel {
+final class OwnSshTunnel implements SshTunnelPort {
     private static final int LONGEST_COMPLAINT = 8 << 10;
 
     private final OpenSsh ssh;
@@ -40,7 +40,7 @@ final class OwnSshTunnel implements Tunnel {
     }
 
     @Override
-    public Url farEnd(Url endpoint) {
+    public Url remoteUrl(Url endpoint) {
         return end.dialing(endpoint);
     }
 
@@ -54,14 +54,14 @@ final class OwnSshTunnel implements Tunnel {
         try {
             var route = routes.to(endpoint.address());
             var from = (end == SshTunnel.End.JUMP ? route.jump() : Optional.of(route))
-                    .orElseThrow(() -> new Tunnel.Closed(
+                    .orElseThrow(() -> new SshTunnelPort.Closed(
                             "your ssh has no ProxyJump for " + route.login().name()));
-            var far = farEnd(endpoint);
+            var far = remoteUrl(endpoint);
             var process = new ProcessBuilder(ssh.forwarding(from, Route.place(far.address(), far.port()))).start();
             running.add(process);
             return new Piped(process, from.login().name());
         } catch (CannotSetUp e) {
-            throw new Tunnel.Closed(String.valueOf(e.getMessage()));
+            throw new SshTunnelPort.Closed(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
@@ -69,7 +69,7 @@ final class OwnSshTunnel implements Tunnel {
     }
 
     @Override
-    public Optional<String> trouble(Url endpoint) {
+    public Optional<String> findFailure(Url endpoint) {
         return Optional.empty();
     }
 
@@ -148,10 +148,10 @@ final class OwnSshTunnel implements Tunnel {
                 throw new NoRouteToHostException();
             }
             if (complaint.contains("administratively prohibited")) {
-                throw new Tunnel.Closed(
+                throw new SshTunnelPort.Closed(
                         "sshd on the way through " + host + " forbids forwarding (AllowTcpForwarding, PermitOpen)");
             }
-            throw new Tunnel.Closed("`ssh " + host + "` fails: "
+            throw new SshTunnelPort.Closed("`ssh " + host + "` fails: "
                     + complaint
                             .lines()
                             .filter(line ->

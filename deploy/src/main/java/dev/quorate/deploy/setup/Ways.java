@@ -1,7 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.host.SshTunnel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,7 +17,7 @@ final class Ways {
 
     private Ways() {}
 
-    static List<Optional<Tunnel>> to(List<Url> urls, Setup.Choices choices, OpenSsh ssh, Routes routes)
+    static List<Optional<SshTunnelPort>> to(List<Url> urls, Setup.Choices choices, OpenSsh ssh, Routes routes)
             throws CannotSetUp, InterruptedException {
         var ends = List.of(SshTunnel.End.values());
         if (choices.tunnel().isPresent()) {
@@ -32,7 +32,7 @@ final class Ways {
         return ends.isEmpty()
                 ? List.of(Optional.empty())
                 : ends.stream()
-                        .map(end -> Optional.<Tunnel>of(new OwnSshTunnel(ssh, routes, end)))
+                        .map(end -> Optional.<SshTunnelPort>of(new OwnSshTunnel(ssh, routes, end)))
                         .toList();
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.store;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.journal.Lease;
 import dev.quorate.journal.LeaseTiming;
@@ -36,7 +36,7 @@ public final class LeaderElection implements AutoCloseable {
     private boolean isStoreAway;
     private volatile Optional<Term> owed = Optional.empty();
 
-    /// Throws JournalException if the database does not exist or this bot cannot use it.
+    /// Throws StoreException if the database does not exist or this bot cannot use it.
     public LeaderElection(Store.Postgresql store, Clock clock) {
         this.store = store;
         this.clock = clock;
@@ -49,7 +49,7 @@ public final class LeaderElection implements AutoCloseable {
                 new SystemMonotonicClock(clock));
         try {
             makeFolder(store.folder());
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             standby.close();
             throw e;
         }
@@ -64,7 +64,7 @@ public final class LeaderElection implements AutoCloseable {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
-            throw new JournalException("the folder " + folder + " cannot be made; write another store-folder", e);
+            throw new StoreException("the folder " + folder + " cannot be made; write another store-folder", e);
         }
     }
 
@@ -101,7 +101,7 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /// Returns the store for messages that arrive while this bot stands by.
-    public dev.quorate.core.port.Store whileStandingBy() {
+    public dev.quorate.core.port.store.Store whileStandingBy() {
         return standby.store();
     }
 
@@ -130,7 +130,7 @@ public final class LeaderElection implements AutoCloseable {
         try {
             term.journal().giveBack();
             owed = Optional.empty();
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             LOG.warn("the lease was not given back yet: {}", e.getMessage());
             owed = Optional.of(term);
         }
@@ -146,7 +146,7 @@ public final class LeaderElection implements AutoCloseable {
             isStoreAway = false;
             say(standby.leader().map(name -> "standing by: " + name + " leads").orElse("nobody leads"));
             return journal;
-        } catch (JournalException e) {
+        } catch (StoreException e) {
             isStoreAway = true;
             say("standing by: " + e.getMessage());
             return Optional.empty();

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.store;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.journal.Backup;
@@ -34,10 +34,10 @@ public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) 
 
     /// Returns everything that the engine stores. With a remote database, free space can be checked in advance only
     /// for our own folder, where snapshots are saved.
-    public dev.quorate.core.port.Store store() {
+    public dev.quorate.core.port.store.Store store() {
         var kept = journal.store();
         var disk = lease.isEmpty() ? kept.disk() : new StateDisk(folder);
-        return new dev.quorate.core.port.Store(
+        return new dev.quorate.core.port.store.Store(
                 kept.journal(),
                 kept.outbox(),
                 kept.inbox(),
@@ -92,7 +92,7 @@ public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) 
         try {
             return secret.read();
         } catch (IOException e) {
-            throw new JournalException("the file " + secret.path() + " of the store cannot be read", e);
+            throw new StoreException("the file " + secret.path() + " of the store cannot be read", e);
         }
     }
 }

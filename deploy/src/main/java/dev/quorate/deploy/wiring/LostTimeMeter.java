@@ -19,11 +19,11 @@ final class LostTimeMeter {
         this.elapsed = elapsed;
     }
 
-    <T> Clock.Timed<T> timed(Supplier<T> wait) {
+    <T> Clock.Measured<T> timed(Supplier<T> wait) {
         var before = begin();
         try {
             var result = wait.get();
-            return new Clock.Timed<>(result, total().minus(before));
+            return new Clock.Measured<>(result, total().minus(before));
         } finally {
             end();
         }

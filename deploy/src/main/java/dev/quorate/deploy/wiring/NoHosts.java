@@ -10,10 +10,10 @@ import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,27 +35,27 @@ public record NoHosts(Clock clock) implements HostPort {
     }
 
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
-        return new Outcome.Refused(WHY);
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
+        return new CallOutcome.Refused(WHY);
     }
 
     @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-        return new LogRead.NotRead(WHY);
+    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
+        return new WalResult.NotRead(WHY);
     }
 
     @Override
-    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return Acted.blindly(act(action, deadline));
+    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return ActionResult.withoutView(act(action, deadline));
     }
 
     @Override
-    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
-        return new LogRead.NotRead(WHY);
+    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
+        return new WalResult.NotRead(WHY);
     }
 
     @Override
-    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+    public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
         return Optional.empty();
     }
 
@@ -76,13 +76,13 @@ public record NoHosts(Clock clock) implements HostPort {
     }
 
     @Override
-    public void reachAs(Address name, Address configured) {}
+    public void addAlias(Address name, Address configured) {}
 
     @Override
-    public void readAhead(Address host, String dataDirectory, Duration deadline) {}
+    public void prefetchDatabase(Address host, String dataDirectory, Duration deadline) {}
 
     @Override
-    public Following follow(Address host, String unit, Consumer<String> line) {
-        return Following.NONE;
+    public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
+        return JournalTail.NONE;
     }
 }

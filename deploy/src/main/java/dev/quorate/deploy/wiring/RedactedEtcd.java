@@ -9,9 +9,9 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.redaction.Redaction;
 import java.time.Duration;
 import java.util.List;
@@ -35,8 +35,8 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
     }
 
     @Override
-    public EndpointView glance(Url endpoint, Duration deadline) {
-        return hidden(etcd.glance(endpoint, deadline));
+    public EndpointView poll(Url endpoint, Duration deadline) {
+        return hidden(etcd.poll(endpoint, deadline));
     }
 
     @Override
@@ -55,43 +55,43 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
     }
 
     @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return etcd.has(change, endpoint, deadline);
+    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
+        return etcd.hasChange(change, endpoint, deadline);
     }
 
     @Override
-    public StoredMembers members(Url endpoint, Duration deadline) {
-        return etcd.members(endpoint, deadline);
+    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
+        return etcd.readStoredMembers(endpoint, deadline);
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
-        var result = etcd.mayAdminister(endpoint, deadline);
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
+        var result = etcd.probeAdminRights(endpoint, deadline);
         return result instanceof Probe.Result.Unmet(var why) ? new Probe.Result.Unmet(redaction.line(why)) : result;
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return etcd.vitals(endpoint, parts, deadline);
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return etcd.readVitals(endpoint, parts, deadline);
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return hidden(etcd.call(call, via, deadline));
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return hidden(etcd.save(call, via, still, transfer));
     }
 
-    private Outcome hidden(Outcome outcome) {
+    private CallOutcome hidden(CallOutcome outcome) {
         return switch (outcome) {
             // Its notes are our own text and need no redaction.
-            case Outcome.Done done -> done;
-            case Outcome.Refused(var why) -> new Outcome.Refused(redaction.line(why));
-            case Outcome.NotNow(var why) -> new Outcome.NotNow(redaction.line(why));
-            case Outcome.Unknown(var why) -> new Outcome.Unknown(redaction.line(why));
+            case CallOutcome.Done done -> done;
+            case CallOutcome.Refused(var why) -> new CallOutcome.Refused(redaction.line(why));
+            case CallOutcome.NotNow(var why) -> new CallOutcome.NotNow(redaction.line(why));
+            case CallOutcome.Unknown(var why) -> new CallOutcome.Unknown(redaction.line(why));
         };
     }
 

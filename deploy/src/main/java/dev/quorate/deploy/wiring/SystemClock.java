@@ -39,7 +39,7 @@ public final class SystemClock implements Clock {
     }
 
     @Override
-    public <T> Timed<T> timed(Supplier<T> wait) {
+    public <T> Measured<T> timed(Supplier<T> wait) {
         return meter.timed(wait);
     }
 

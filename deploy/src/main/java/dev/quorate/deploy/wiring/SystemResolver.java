@@ -1,7 +1,7 @@
 package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.port.Resolver;
+import dev.quorate.core.port.DnsResolver;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Security;
@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The resolver of the operating system.
-public final class SystemResolver implements Resolver {
+public final class SystemResolver implements DnsResolver {
     private static final Logger LOG = LoggerFactory.getLogger(SystemResolver.class);
     private static final Duration STALE = Duration.ofDays(90);
 

@@ -3,7 +3,7 @@ package dev.quorate.deploy.wiring;
 import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.ClusterSettings;
@@ -68,7 +68,7 @@ public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops l
         return new SshHosts(SshLogins.of(cluster, ssh), clock, redaction, shared);
     }
 
-    private Optional<Tunnel> tunnel(ClusterSettings cluster) {
+    private Optional<SshTunnelPort> tunnel(ClusterSettings cluster) {
         return cluster.ssh()
                 .flatMap(ssh -> ssh.tunnel().map(end -> new SshTunnel(SshLogins.of(cluster, ssh), end, shared)));
     }

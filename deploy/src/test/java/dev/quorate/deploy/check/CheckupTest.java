@@ -315,14 +315,14 @@ final class CheckupTest {
 
     @Test
     void a_disk_that_is_nearly_full_fails_the_check() {
-        assertThat(StoreFindings.space(new Disk.Room("/var/lib/quorate", 511L << 20, 10L << 30))
+        assertThat(StoreFindings.space(new Disk.Space("/var/lib/quorate", 511L << 20, 10L << 30))
                         .line())
                 .isEqualTo("fail  store: 511 MiB of 10240 MiB are free in /var/lib/quorate  - free some space; no run"
                         + " starts unless 512 MiB are free");
-        assertThat(StoreFindings.space(new Disk.Room("/var/lib/quorate", 1L << 30, 10L << 30))
+        assertThat(StoreFindings.space(new Disk.Space("/var/lib/quorate", 1L << 30, 10L << 30))
                         .level())
                 .isEqualTo(CheckLine.Level.WARN);
-        assertThat(StoreFindings.space(new Disk.Room("/var/lib/quorate", 4L << 30, 10L << 30))
+        assertThat(StoreFindings.space(new Disk.Space("/var/lib/quorate", 4L << 30, 10L << 30))
                         .line())
                 .isEqualTo("ok    store: 4096 MiB of 10240 MiB are free in /var/lib/quorate");
     }

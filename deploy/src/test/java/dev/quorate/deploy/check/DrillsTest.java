@@ -10,13 +10,13 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.DnsResolver;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
-import dev.quorate.core.port.Resolver;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
@@ -60,7 +60,7 @@ final class DrillsTest {
         folder.write(ConfigurationFolder.CONSOLE_ONLY.replace(
                 "people:", "  other: {endpoints: [\"http://127.0.0.1:2\"], rooms: [\"console:ops\"]}\npeople:"));
         configuration = ConfigurationFile.read(folder.file());
-        drills = new Drills(configuration, Resolver.NONE, clock);
+        drills = new Drills(configuration, DnsResolver.NONE, clock);
     }
 
     private SimulatedCluster simulated(int members, Version version) {
@@ -382,17 +382,17 @@ final class DrillsTest {
         }
 
         @Override
-        public Outcome act(Action.OnHost action, Duration deadline) {
+        public CallOutcome act(Action.OnHost action, Duration deadline) {
             throw new IllegalStateException("a drill changes nothing");
         }
 
         @Override
-        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+        public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
             return cluster.readLog(host, dataDirectory, deadline);
         }
 
         @Override
-        public Following follow(Address host, String unit, Consumer<String> line) {
+        public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
             throw new IllegalStateException("a drill follows nothing");
         }
 

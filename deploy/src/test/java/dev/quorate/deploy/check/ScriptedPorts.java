@@ -19,14 +19,14 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -188,17 +188,17 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
         return Shared.UNKNOWN;
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         throw new IllegalStateException("a checkup changes nothing");
     }
 
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
         throw new IllegalStateException("a checkup changes nothing");
     }
 
@@ -208,12 +208,12 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
         throw new IllegalStateException("a checkup reads no log");
     }
 
     @Override
-    public Following follow(Address host, String unit, Consumer<String> line) {
+    public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
         throw new IllegalStateException("a checkup follows nothing");
     }
 

@@ -93,12 +93,15 @@ final class ConfigurationTest {
     @Test
     void an_account_on_any_chat_leads_to_the_one_person() {
         var people = read(ConfigurationFolder.WHOLE).people();
-        assertThat(people.whois(new Account("slack", "U024BE7LH"))).isEqualTo(people.named("alice"));
-        assertThat(people.whois(new Account("discord", "80351110224678912"))).isEqualTo(people.named("alice"));
-        assertThat(people.whois(new Account("unix", "alice")).orElseThrow().groups())
+        assertThat(people.findByAccount(new Account("slack", "U024BE7LH"))).isEqualTo(people.findByName("alice"));
+        assertThat(people.findByAccount(new Account("discord", "80351110224678912")))
+                .isEqualTo(people.findByName("alice"));
+        assertThat(people.findByAccount(new Account("unix", "alice"))
+                        .orElseThrow()
+                        .groups())
                 .containsExactly("etcd-oncall");
-        assertThat(people.whois(new Account("discord", "U024BE7LH"))).isEmpty();
-        assertThat(people.whois(new Account("unix", "mallory"))).isEmpty();
+        assertThat(people.findByAccount(new Account("discord", "U024BE7LH"))).isEmpty();
+        assertThat(people.findByAccount(new Account("unix", "mallory"))).isEmpty();
     }
 
     @Test
@@ -111,7 +114,8 @@ final class ConfigurationTest {
         assertThat(people.login("alice.smith")).isEqualTo("asmith");
         assertThat(people.login("asmith")).isEqualTo("asmith");
         assertThat(people.login("bob")).isEqualTo("bob");
-        assertThat(people.whois(new Account("unix", people.login("bob")))).isEqualTo(people.named("carol"));
+        assertThat(people.findByAccount(new Account("unix", people.login("bob"))))
+                .isEqualTo(people.findByName("carol"));
         assertThat(people.login("robert")).isEqualTo("robert");
         assertThat(people.login("mallory")).isEqualTo("mallory");
     }

@@ -132,7 +132,7 @@ final class FleetConfigurationTest {
                 .extracting(Account::toString)
                 .containsExactlyInAnyOrder(
                         "unix:alice@corp.example", "unix:alice2", "slack:U024BE7LH", "slack:U024BE7LX");
-        assertThat(people.whois(Account.of("unix:CORP\\bob"))).isEqualTo(people.named("bob"));
+        assertThat(people.findByAccount(Account.of("unix:CORP\\bob"))).isEqualTo(people.findByName("bob"));
         assertThat(complaint("CORP\\bob", "[bob, alice2]"))
                 .contains("people.bob.unix[1]: the account alice2 belongs to alice");
         assertThat(complaint("CORP\\bob", "\"CORP\\bob\"")).contains("write single quotes");

@@ -7,13 +7,13 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.deploy.kept.KeptCluster;
 import java.time.Duration;
@@ -29,7 +29,7 @@ record HaltingCluster(KeptCluster.Ports cluster, SettableClock clock, Halts halt
     private static final Duration COST = Duration.ofMillis(300);
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         clock.advance(COST);
         var outcome = cluster.call(call, via, deadline);
         halts.at("effect " + call.getClass().getSimpleName());
@@ -37,7 +37,7 @@ record HaltingCluster(KeptCluster.Ports cluster, SettableClock clock, Halts halt
     }
 
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
         clock.advance(COST);
         var outcome = cluster.act(action, deadline);
         halts.at("effect " + action.getClass().getSimpleName());
@@ -51,19 +51,19 @@ record HaltingCluster(KeptCluster.Ports cluster, SettableClock clock, Halts halt
     }
 
     @Override
-    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+    public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
         halts.at("read examine");
-        return cluster.examine(host, deadline);
+        return cluster.readDiagnostics(host, deadline);
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         halts.at("read vitals");
-        return cluster.vitals(endpoint, parts, deadline);
+        return cluster.readVitals(endpoint, parts, deadline);
     }
 
     @Override
-    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
         halts.at("read readLogInUse");
         return cluster.readLogInUse(host, dataDirectory, deadline);
     }

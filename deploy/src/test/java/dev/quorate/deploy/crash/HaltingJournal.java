@@ -1,7 +1,7 @@
 package dev.quorate.deploy.crash;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
@@ -11,23 +11,23 @@ import java.util.List;
 import java.util.Optional;
 
 /// A journal that halts before and after each event that it writes.
-final class HaltingJournal implements Journal {
-    private final Journal journal;
+final class HaltingJournal implements AuditRecord {
+    private final AuditRecord auditRecord;
     private final Halts halts;
     private Optional<Progress> newest;
 
-    HaltingJournal(Journal journal, Halts halts) {
-        this.journal = journal;
+    HaltingJournal(AuditRecord auditRecord, Halts halts) {
+        this.auditRecord = auditRecord;
         this.halts = halts;
-        newest = Optional.of(StateFolder.entries(journal))
+        newest = Optional.of(StateFolder.entries(auditRecord))
                 .filter(entries -> !entries.isEmpty())
                 .map(Progress::of);
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         halts.at("before " + (after + 1) + " " + words(event));
-        var entry = journal.append(run, after, at, event, outboxEntries);
+        var entry = auditRecord.append(run, after, at, event, outboxEntries);
         halts.at("after " + (after + 1) + " " + words(event));
         happened(entry);
         return entry;
@@ -44,22 +44,22 @@ final class HaltingJournal implements Journal {
 
     @Override
     public List<Entry> entries(RunId run) {
-        return journal.entries(run);
+        return auditRecord.entries(run);
     }
 
     @Override
     public List<RunId> runs() {
-        return journal.runs();
+        return auditRecord.runs();
     }
 
     @Override
     public List<RunId> runs(ClusterName cluster) {
-        return journal.runs(cluster);
+        return auditRecord.runs(cluster);
     }
 
     @Override
     public List<RunId> openRuns() {
-        return journal.openRuns();
+        return auditRecord.openRuns();
     }
 
     /// `Intended step 5`, `Permitted`.

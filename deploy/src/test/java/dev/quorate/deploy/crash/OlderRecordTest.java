@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -94,7 +94,7 @@ final class OlderRecordTest {
         }
 
         void says(String who, String text) {
-            engine.handle(new Incoming(new Account("unix", who), ROOM, text));
+            engine.handle(new IncomingMessage(new Account("unix", who), ROOM, text));
         }
 
         /// Returns when the order has been refused, or the run rests again.

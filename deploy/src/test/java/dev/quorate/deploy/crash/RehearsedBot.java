@@ -4,9 +4,9 @@ import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.plan.Risk;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -120,7 +120,7 @@ final class RehearsedBot {
     }
 
     private void says(String who, String text) {
-        engine.handle(new Incoming(new Account("unix", who), new Place("console:ops", "t1"), text));
+        engine.handle(new IncomingMessage(new Account("unix", who), new Place("console:ops", "t1"), text));
     }
 
     /// Parks the engine on another thread, as SIGTERM does. Returns once the engine waits for its runs.

@@ -2,7 +2,7 @@ package dev.quorate.deploy.crash;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Entry;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.journal.SqliteJournal;
@@ -45,8 +45,8 @@ record StateFolder(Path path, Operation incident) {
         }
     }
 
-    static List<Entry> entries(Journal journal) {
-        return journal.runs().stream().findFirst().map(journal::entries).orElse(List.of());
+    static List<Entry> entries(AuditRecord auditRecord) {
+        return auditRecord.runs().stream().findFirst().map(auditRecord::entries).orElse(List.of());
     }
 
     /// Returns the clock time of a bot that starts `away` after the last known event.

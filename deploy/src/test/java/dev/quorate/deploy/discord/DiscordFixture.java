@@ -8,7 +8,7 @@ import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -106,7 +106,7 @@ final class DiscordFixture implements ChatFixture {
                 "halted", lab);
     }
 
-    private void handle(Incoming incoming) {
+    private void handle(IncomingMessage incoming) {
         scene.engine().handle(incoming);
         incoming.delivery().ifPresent(heard::add);
     }

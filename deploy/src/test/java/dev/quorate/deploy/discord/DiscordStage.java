@@ -13,7 +13,7 @@ import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;

@@ -3,7 +3,7 @@ package dev.quorate.deploy.forgery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.forgery;
 
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

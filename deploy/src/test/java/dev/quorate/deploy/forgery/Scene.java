@@ -5,10 +5,10 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Outbox.Outgoing;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -100,7 +100,7 @@ public final class Scene implements AutoCloseable {
 
     /// Types at the console, with the person's name as the login.
     public void says(String person, String text) {
-        engine.handle(new Incoming(new Account("unix", person), new Place(CONSOLE, "said by " + person), text));
+        engine.handle(new IncomingMessage(new Account("unix", person), new Place(CONSOLE, "said by " + person), text));
     }
 
     /// Waits until the run is in this state, and returns the notices shown at the console.

@@ -11,7 +11,7 @@ import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.testing.Await;

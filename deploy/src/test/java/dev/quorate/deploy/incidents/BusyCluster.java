@@ -3,13 +3,13 @@ package dev.quorate.deploy.incidents;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -33,22 +33,22 @@ record BusyCluster(
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         work();
         return cluster.call(call, via, deadline);
     }
 
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
         work();
         return cluster.act(action, deadline);
     }
 
     @Override
-    public Following follow(Address host, String unit, Consumer<String> line) {
-        var following = cluster.follow(host, unit, line);
+    public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
+        var journalTail = cluster.followJournal(host, unit, line);
         var talking = Thread.ofVirtual().start(() -> talk(host, line));
-        return new Following() {
+        return new JournalTail() {
             @Override
             public boolean catchUp() {
                 return false;
@@ -57,7 +57,7 @@ record BusyCluster(
             @Override
             public void close() {
                 talking.interrupt();
-                following.close();
+                journalTail.close();
             }
         };
     }

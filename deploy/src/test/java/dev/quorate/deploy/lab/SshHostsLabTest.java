@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
@@ -84,13 +84,13 @@ final class SshHostsLabTest extends HostContract {
         act(new Action.WriteDropIn(host(), unit(), dropIn(), "[Service]\nEnviroment=\"ETCD_NAME=x\"\n"));
         assertThat(act(new Action.Reload(host(), unit())))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CallOutcome.Refused.class,
                         refused -> assertThat(refused.why())
                                 .contains(dropIn())
                                 .contains("Enviroment")
                                 .doesNotContain("\n"));
         act(new Action.RemoveDropIn(host(), unit(), dropIn()));
-        assertThat(act(new Action.Reload(host(), unit()))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.Reload(host(), unit()))).isInstanceOf(CallOutcome.Done.class);
     }
 
     /// One stray quote, and systemd goes on without the assignment: the start would join nobody.
@@ -100,7 +100,7 @@ final class SshHostsLabTest extends HostContract {
                 host(), unit(), dropIn(), "[Service]\nEnvironment=\"ETCD_INITIAL_CLUSTER_TOKEN=\"x\"\n"));
         assertThat(act(new Action.Reload(host(), unit())))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CallOutcome.Refused.class,
                         refused ->
                                 assertThat(refused.why()).contains(dropIn(), "ETCD_INITIAL_CLUSTER_TOKEN", "ignoring"));
         assertThat(look())
@@ -109,14 +109,14 @@ final class SshHostsLabTest extends HostContract {
                         host -> assertThat(host.unit().orElseThrow().setting("ETCD_INITIAL_CLUSTER_TOKEN"))
                                 .isEmpty());
         act(new Action.RemoveDropIn(host(), unit(), dropIn()));
-        assertThat(act(new Action.Reload(host(), unit()))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(new Action.Reload(host(), unit()))).isInstanceOf(CallOutcome.Done.class);
     }
 
     @Test
     void a_unit_that_systemd_does_not_know_is_not_fenced() {
         assertThat(act(new Action.Fence(host(), "quorate-nobody.service")))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("systemd knows no quorate-nobody.service"));
     }
 

@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.HostView.Unreached;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
@@ -127,7 +127,7 @@ final class SshdLabTest {
         try (var hosts = hosts(rightKey(), HOST + " " + key("ed25519"))) {
             var peer = Url.parse("http://" + HOST + ":2380").orElseThrow();
             assertThat(hosts.act(new Action.Start(HOST, UNIT, peer), Await.DEADLINE))
-                    .isInstanceOf(Outcome.Done.class);
+                    .isInstanceOf(CallOutcome.Done.class);
             Await.until(
                     "a running etcd",
                     () -> hosts.observe(HOST, Optional.empty(), Await.DEADLINE)

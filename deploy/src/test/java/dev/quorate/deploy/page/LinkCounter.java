@@ -1,14 +1,14 @@
 package dev.quorate.deploy.page;
 
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.port.Entrance;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.SignInLinks;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Stands for the page in a chat's test, and remembers for whom it made links.
-public final class LinkCounter implements Entrance {
+public final class LinkCounter implements SignInLinks {
 
     public static final String SECRET = "0123456789abcdef0123456789abcdef01234567";
     public static final String LINK = "https://quorate.example.com/login?ticket=" + SECRET;
@@ -18,7 +18,7 @@ public final class LinkCounter implements Entrance {
     public final List<String> given = new CopyOnWriteArrayList<>();
 
     @Override
-    public String link(People.Account account, String room) {
+    public String createLink(People.Account account, String room) {
         given.add(account + " in " + room);
         return LINK;
     }

@@ -11,11 +11,11 @@ import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planner;
-import dev.quorate.core.port.Entrance;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.SignInLinks;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.question.StateLine;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.core.rehearsal.MemoryJournal;
@@ -79,7 +79,7 @@ final class PageStage implements Board, AutoCloseable {
     private final Engine engine;
     private final HttpListener listener;
     private volatile Routes routes = Routes.NONE;
-    private volatile Entrance entrance = (_, _) -> "";
+    private volatile SignInLinks signInLinks = (_, _) -> "";
     volatile Duration lag = Duration.ZERO;
 
     /// Each cluster has three members, and is bound to the room given here.
@@ -131,7 +131,7 @@ final class PageStage implements Board, AutoCloseable {
                 new Site.Settings(new WebPageAddress(url), people, List.copyOf(inventories.values()), proxy),
                 new Site.Sources(this, store.journal(), new PageTexts(store), redaction, clock),
                 sessions);
-        entrance = site.entrance();
+        signInLinks = site.entrance();
         routes = site.routes();
     }
 
@@ -144,7 +144,7 @@ final class PageStage implements Board, AutoCloseable {
     }
 
     String link(String person, String room) {
-        return entrance.link(account(person), room);
+        return signInLinks.createLink(account(person), room);
     }
 
     Visitor signedIn(String person, String room) {
@@ -245,7 +245,7 @@ final class PageStage implements Board, AutoCloseable {
     }
 
     private void say(String person, String cluster, String text) {
-        engine.handle(new Incoming(
+        engine.handle(new IncomingMessage(
                 account(person), new Place(watched(cluster).inventory().rooms().getFirst(), "t"), text));
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -152,7 +152,7 @@ final class TwoPeopleTest {
 
     private static void says(Engine engine, Account account, String text) {
         var room = Objects.requireNonNull(ROOMS.get(account.chat()));
-        engine.handle(new Incoming(account, new Place(room, "said by " + account.id()), text));
+        engine.handle(new IncomingMessage(account, new Place(room, "said by " + account.id()), text));
     }
 
     /// More approvals are needed than there are people, so that no vote begins a run and each is counted by itself.

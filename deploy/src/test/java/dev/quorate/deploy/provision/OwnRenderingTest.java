@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.deploy.check.ConnectedCluster;
@@ -239,7 +239,7 @@ final class OwnRenderingTest {
                 new EtcdCall.Add(new Url("http", address, 2380), true),
                 connected.inventory().endpoints().getFirst(),
                 Duration.ofSeconds(5));
-        assertThat(added).isInstanceOf(Outcome.Done.class);
+        assertThat(added).isInstanceOf(CallOutcome.Done.class);
     }
 
     @ParameterizedTest

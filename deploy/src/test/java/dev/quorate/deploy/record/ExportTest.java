@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -91,7 +91,7 @@ final class ExportTest {
     void a_run_that_this_version_cannot_read_is_verified_as_it_is_stored() throws Exception {
         var end = ((Verification.Whole) journal.verify(Optional.empty())).last();
         var stored = RunExport.asStored(
-                journal, RecordedRun.RUN, new Journal.JournalException("this version knows no kind"));
+                journal, RecordedRun.RUN, new AuditRecord.StoreException("this version knows no kind"));
         assertThat(verified(stored.toPrettyString(), Optional.of(end))).isEqualTo(new Verification.Whole(end));
     }
 

@@ -26,7 +26,7 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -128,9 +128,9 @@ final class RecordedRun {
     }
 
     /// Writes the whole run.
-    static void writeTo(Journal journal) {
+    static void writeTo(AuditRecord auditRecord) {
         var digest = PLAN.digest();
-        var pen = new Pen(journal, RUN, ASKED);
+        var pen = new Pen(auditRecord, RUN, ASKED);
         pen.write(0, new RunEvent.Proposed(request(PLAN, ASKED), new Place("console:ops", "t1")));
         pen.write(
                 5_000,
@@ -175,19 +175,20 @@ final class RecordedRun {
 
     /// Writes one event after the other.
     private static final class Pen {
-        private final Journal journal;
+        private final AuditRecord auditRecord;
         private final RunId run;
         private final Instant from;
         private long sequence;
 
-        private Pen(Journal journal, RunId run, Instant from) {
-            this.journal = journal;
+        private Pen(AuditRecord auditRecord, RunId run, Instant from) {
+            this.auditRecord = auditRecord;
             this.run = run;
             this.from = from;
         }
 
         private void write(long millis, RunEvent event) {
-            sequence = journal.append(run, sequence, from.plusMillis(millis), event)
+            sequence = auditRecord
+                    .append(run, sequence, from.plusMillis(millis), event)
                     .sequence();
         }
     }

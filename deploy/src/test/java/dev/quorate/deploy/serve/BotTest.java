@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.chat.console.CannotListen;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
@@ -106,7 +106,7 @@ final class BotTest {
     @Test
     void a_second_bot_is_refused_and_the_first_goes_on() throws CannotListen {
         var bot = start();
-        assertThatThrownBy(this::start).isInstanceOf(JournalException.class).hasMessageContaining("another Quorate");
+        assertThatThrownBy(this::start).isInstanceOf(StoreException.class).hasMessageContaining("another Quorate");
         assertThat(chat(0, "-c", "help")).contains("replace member");
         assertThat(bot.stop(Await.DEADLINE)).isTrue();
     }

@@ -53,7 +53,7 @@ abstract class KeeperStories {
     final List<Progress> open = new ArrayList<>();
     boolean leads = true;
     List<Path> programs = List.of();
-    Optional<Disk.Room> disk = Optional.empty();
+    Optional<Disk.Space> disk = Optional.empty();
     AgeKeys keys;
     OneEtcd etcd;
     EtcdByGeneration port;

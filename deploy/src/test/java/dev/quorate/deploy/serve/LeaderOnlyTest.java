@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -29,7 +29,7 @@ final class LeaderOnlyTest {
     private final LeaderOnlyEtcd etcd = new LeaderOnlyEtcd(cluster, leads::get);
     private final LeaderOnlyHosts hosts = new LeaderOnlyHosts(cluster, leads::get);
 
-    private Outcome removes() {
+    private CallOutcome removes() {
         return etcd.call(new EtcdCall.Remove(cluster.memberOn(2)), ENDPOINT, DEADLINE);
     }
 
@@ -43,11 +43,11 @@ final class LeaderOnlyTest {
 
     @Test
     void a_bot_that_leads_acts() {
-        assertThat(removes()).isInstanceOf(Outcome.Done.class);
-        assertThat(hosts.act(fence(), DEADLINE)).isInstanceOf(Outcome.Done.class);
-        assertThat(hosts.actAndLook(new Action.Fence(new Address("10.0.1.3"), "etcd2.service"), focus(), DEADLINE)
+        assertThat(removes()).isInstanceOf(CallOutcome.Done.class);
+        assertThat(hosts.act(fence(), DEADLINE)).isInstanceOf(CallOutcome.Done.class);
+        assertThat(hosts.actAndObserve(new Action.Fence(new Address("10.0.1.3"), "etcd2.service"), focus(), DEADLINE)
                         .outcome())
-                .isInstanceOf(Outcome.Done.class);
+                .isInstanceOf(CallOutcome.Done.class);
         assertThat(cluster.acts()).hasSize(3);
     }
 
@@ -57,22 +57,22 @@ final class LeaderOnlyTest {
         assertThat(List.of(
                         removes(),
                         hosts.act(fence(), DEADLINE),
-                        hosts.actAndLook(fence(), focus(), DEADLINE).outcome()))
+                        hosts.actAndObserve(fence(), focus(), DEADLINE).outcome()))
                 .allSatisfy(outcome -> assertThat(outcome)
-                        .isEqualTo(new Outcome.Refused(
+                        .isEqualTo(new CallOutcome.Refused(
                                 "this bot does not lead any more, so it did nothing; the one that leads looks")));
-        assertThat(hosts.actAndLook(fence(), focus(), DEADLINE).view()).isEmpty();
+        assertThat(hosts.actAndObserve(fence(), focus(), DEADLINE).view()).isEmpty();
         assertThat(cluster.acts()).isEmpty();
     }
 
     /// One check at the start is not enough, because a lease can be lost between actions.
     @Test
     void it_is_asked_before_each_act() {
-        assertThat(hosts.act(fence(), DEADLINE)).isInstanceOf(Outcome.Done.class);
+        assertThat(hosts.act(fence(), DEADLINE)).isInstanceOf(CallOutcome.Done.class);
         leads.set(false);
-        assertThat(removes()).isInstanceOf(Outcome.Refused.class);
+        assertThat(removes()).isInstanceOf(CallOutcome.Refused.class);
         leads.set(true);
-        assertThat(removes()).isInstanceOf(Outcome.Done.class);
+        assertThat(removes()).isInstanceOf(CallOutcome.Done.class);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
@@ -87,7 +87,7 @@ final class LeaderProcess implements AutoCloseable {
 
     private record Stalling(EtcdPort cluster, PrintStream orders) implements ForwardingEtcd {
         @Override
-        public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
             if (call instanceof EtcdCall.Remove) {
                 orders.println(REMOVES);
                 try {
@@ -95,7 +95,7 @@ final class LeaderProcess implements AutoCloseable {
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
-                return new Outcome.Unknown("interrupted");
+                return new CallOutcome.Unknown("interrupted");
             }
             return cluster.call(call, via, deadline);
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
@@ -59,7 +59,7 @@ final class LeadershipLoopTest {
                 var clock = new PausingClock();
                 var leadership = ServeParts.loop(configuration, LeadershipLoopTest::simulated, clock, () -> {
                     clock.watched = Optional.of(Thread.currentThread());
-                    throw new JournalException("the store did not answer in time");
+                    throw new StoreException("the store did not answer in time");
                 });
                 var led = new AtomicBoolean();
                 clock.pausing = () -> {

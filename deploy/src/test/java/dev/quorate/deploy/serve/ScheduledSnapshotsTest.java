@@ -70,7 +70,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
     void a_hash_that_differs_from_the_members_is_damage() throws Exception {
         round.run();
         var hash = newest().provenance().hash().orElseThrow();
-        folder.note(newest().with(Provenance.OF_A_PLAN.scheduled(
+        folder.writeMetadata(newest().with(Provenance.OF_A_PLAN.scheduled(
                 Optional.of(new DataHash.Hashed(hash.revision(), hash.compactRevision(), hash.hash() + 1)))));
         programs = OneEtcd.programs();
         restart("store");
@@ -101,7 +101,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
     @Test
     void a_miss_is_told_once_also_across_a_restart_and_again_when_it_is_well() throws Exception {
         round.run();
-        disk = Optional.of(new Disk.Room("/store", 512L << 20, 10L << 30));
+        disk = Optional.of(new Disk.Space("/store", 512L << 20, 10L << 30));
         periods(1);
         assertThat(room).isEmpty();
 

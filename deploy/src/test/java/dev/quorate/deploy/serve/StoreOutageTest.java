@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
@@ -130,14 +130,14 @@ final class StoreOutageTest {
     private record SlowRemoval(SimulatedCluster cluster, CountDownLatch reached, CountDownLatch goOn)
             implements ForwardingEtcd {
         @Override
-        public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
             if (call instanceof EtcdCall.Remove) {
                 reached.countDown();
                 try {
                     goOn.await();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
-                    return new Outcome.Unknown("interrupted");
+                    return new CallOutcome.Unknown("interrupted");
                 }
             }
             return cluster.call(call, via, deadline);

@@ -3,7 +3,7 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,7 +155,7 @@ final class WebhookTest {
     @Test
     void what_was_not_stored_gets_an_answer_that_alertmanager_repeats() {
         bot.leads(views -> views, (_, _) -> {
-            throw new Journal.JournalException("away");
+            throw new AuditRecord.StoreException("away");
         });
         assertThat(send("/alerts", delivery(DOWN)).statusCode()).isEqualTo(503);
         bot.leads(views -> views, bot.engine.watch());

@@ -2,8 +2,8 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.Outbox.OutboxEntry;
-import dev.quorate.core.port.Witness;
+import dev.quorate.core.port.store.CheckpointRecipients;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Place;
@@ -67,7 +67,7 @@ final class WitnessTest {
     private RehearsalBot start(SqliteJournal journal, List<String> witnesses) {
         var bot = RehearsalBot.unstarted("prod-eu", RehearsalBot.START);
         bot.cluster.kill(2);
-        bot.configuration.store(journal.store()).witness(new Witness(witnesses, log::add));
+        bot.configuration.store(journal.store()).witness(new CheckpointRecipients(witnesses, log::add));
         bot.otherChats = List.of(new AwayChat("slack", false));
         bot.start();
         return bot;

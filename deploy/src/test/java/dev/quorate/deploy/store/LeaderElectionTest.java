@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.postgres.PostgresServer;
@@ -92,7 +92,7 @@ final class LeaderElectionTest {
     void a_bot_whose_folder_cannot_be_made_takes_no_turns() throws IOException {
         Files.writeString(folder.resolve("eve"), "in the way");
         assertThatThrownBy(() -> election("eve", new HandClock()))
-                .isInstanceOf(JournalException.class)
+                .isInstanceOf(StoreException.class)
                 .hasMessageContaining("cannot be made; write another store-folder");
     }
 

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.recording.LineageReader;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;

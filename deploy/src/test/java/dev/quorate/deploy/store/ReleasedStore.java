@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -126,7 +126,7 @@ final class ReleasedStore {
     static void approve(Engine engine, Progress waiting) {
         var place = new Place("console:" + waiting.request().plan().ask().cluster(), "later");
         for (var person : List.of("bob", "carol")) {
-            engine.handle(new Incoming(
+            engine.handle(new IncomingMessage(
                     new Account("unix", person),
                     place,
                     "approve " + waiting.digest().brief() + " on "

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.postgres.PostgresServer;

@@ -42,12 +42,12 @@ final class FloodedCluster implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public Following follow(Address host, String unit, Consumer<String> line) {
+    public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
         if (follows.getAndSet(true)) {
-            return cluster.follow(host, unit, line);
+            return cluster.followJournal(host, unit, line);
         }
         clock.hold();
-        return hosts.follow(LOOPBACK, unit, text -> {
+        return hosts.followJournal(LOOPBACK, unit, text -> {
             line.accept(text);
             var count = heard.incrementAndGet();
             if (count == 1) {

@@ -9,9 +9,9 @@ import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
@@ -113,6 +113,6 @@ final class StreamingBot {
     }
 
     private void says(String who, String text) {
-        engine.handle(new Incoming(new Account("unix", who), new Place("console:ops", "t1"), text));
+        engine.handle(new IncomingMessage(new Account("unix", who), new Place("console:ops", "t1"), text));
     }
 }

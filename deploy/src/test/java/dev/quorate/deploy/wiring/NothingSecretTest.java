@@ -16,10 +16,10 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -101,13 +101,13 @@ final class NothingSecretTest {
         }
 
         @Override
-        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
             return Shared.UNKNOWN;
         }
 
         @Override
-        public Outcome call(EtcdCall call, Url via, Duration deadline) {
-            return new Outcome.Refused(words);
+        public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
+            return new CallOutcome.Refused(words);
         }
 
         @Override

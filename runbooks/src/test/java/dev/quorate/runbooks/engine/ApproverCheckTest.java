@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
@@ -56,7 +56,7 @@ final class ApproverCheckTest {
                     .isInstanceOfSatisfying(
                             RunEvent.VoteRefused.class,
                             refused -> assertThat(refused.account()).isEqualTo("slack:bob"));
-            room.hears(room.said("carol", "deny " + plan + " because it is too long", Manner.ADDRESSED));
+            room.hears(room.said("carol", "deny " + plan + " because it is too long", Addressing.ADDRESSED));
             assertThat(room.awaits(RunState.DENIED).text()).contains("carol");
         }
     }
@@ -68,7 +68,7 @@ final class ApproverCheckTest {
             var plan = room.plan();
             room.reply("bob", "approve " + plan);
             room.showsWhole = true;
-            room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
+            room.hears(room.said("bob", "approve " + plan, Addressing.ADDRESSED));
             assertThat(room.awaits(RunState.DONE).text()).contains("replace member 10.0.1.2");
         }
     }
@@ -169,7 +169,7 @@ final class ApproverCheckTest {
         var room = new OutboxBot();
         var plan = room.plan();
         room.interceptor.before("Fence", () -> {
-            room.hears(room.said("carol", "stop", Incoming.Manner.ADDRESSED));
+            room.hears(room.said("carol", "stop", IncomingMessage.Addressing.ADDRESSED));
             room.await(outboxEntry -> outboxEntry.notice().text().contains("asked to stop"));
         });
         room.reply("bob", "approve " + plan);

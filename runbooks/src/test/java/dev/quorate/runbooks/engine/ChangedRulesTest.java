@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
@@ -110,7 +110,7 @@ final class ChangedRulesTest {
         var room = new OutboxBot();
         var plan = room.plan();
         room.interceptor.before("Fence", () -> {
-            room.hears(room.said("carol", "stop", Manner.ADDRESSED));
+            room.hears(room.said("carol", "stop", Addressing.ADDRESSED));
             room.await(outboxEntry -> outboxEntry.notice().text().contains("asked to stop"));
         });
         room.reply("bob", "approve " + plan);

@@ -3,7 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class ClockJumpsTest {
             assertThat(end.text()).contains("Nothing has been changed.", "`abort`");
             assertThat(room.cluster.acts()).isEmpty();
             room.clock.set(
-                    Duration.between(room.clock.now(), room.clock.steady().now()));
+                    Duration.between(room.clock.now(), room.clock.monotonic().now()));
             room.reply("carol", "abort");
             room.await(() -> room.journal.openRuns().isEmpty());
             room.clock.advance(Duration.ofMinutes(1));
@@ -128,6 +128,6 @@ final class ClockJumpsTest {
     }
 
     private static void approves(OutboxBot room, String plan) {
-        room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
+        room.hears(room.said("bob", "approve " + plan, Addressing.ADDRESSED));
     }
 }

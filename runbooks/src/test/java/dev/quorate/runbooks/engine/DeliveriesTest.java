@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Inbox;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.FailingStore;
 import dev.quorate.runbooks.stage.OutboxBot;
@@ -62,7 +62,7 @@ final class DeliveriesTest {
     @Test
     void a_delivery_that_comes_twice_has_one_effect() throws Exception {
         try (var room = new OutboxBot()) {
-            var ask = room.said("alice", "replace member 10.0.1.2 because it is dead", Manner.ADDRESSED);
+            var ask = room.said("alice", "replace member 10.0.1.2 because it is dead", Addressing.ADDRESSED);
             room.hears(ask);
             room.hears(ask);
             room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.CardShown);
@@ -75,7 +75,7 @@ final class DeliveriesTest {
     @Test
     void what_was_kept_and_not_begun_is_handled_after_the_crash() throws Exception {
         try (var room = new OutboxBot()) {
-            var ask = room.said("alice", "whoami", Manner.ADDRESSED);
+            var ask = room.said("alice", "whoami", Addressing.ADDRESSED);
             room.dies();
             inbox(room).add(ask, room.clock.now());
             room.returns();
@@ -88,7 +88,7 @@ final class DeliveriesTest {
     @Test
     void what_was_begun_and_not_done_is_not_done_again_but_told_of_once() throws Exception {
         try (var room = new OutboxBot()) {
-            var ask = room.said("alice", "replace member 10.0.1.2", Manner.ADDRESSED);
+            var ask = room.said("alice", "replace member 10.0.1.2", Addressing.ADDRESSED);
             room.dies();
             inbox(room).add(ask, room.clock.now());
             inbox(room).claim(ask);
@@ -108,7 +108,7 @@ final class DeliveriesTest {
     @Test
     void what_was_done_is_not_handled_again() throws Exception {
         try (var room = new OutboxBot()) {
-            var ask = room.said("alice", "whoami", Manner.ADDRESSED);
+            var ask = room.said("alice", "whoami", Addressing.ADDRESSED);
             room.dies();
             inbox(room).add(ask, room.clock.now());
             inbox(room).claim(ask);
@@ -131,7 +131,7 @@ final class DeliveriesTest {
     @Test
     void what_is_older_than_a_week_is_not_handled_any_more() throws Exception {
         try (var room = new OutboxBot()) {
-            var ask = room.said("alice", "whoami", Manner.ADDRESSED);
+            var ask = room.said("alice", "whoami", Addressing.ADDRESSED);
             room.dies();
             inbox(room).add(ask, room.clock.now());
             room.clock.advance(Duration.ofDays(8));
@@ -144,7 +144,7 @@ final class DeliveriesTest {
     @Test
     void what_another_bot_kept_is_answered_once_however_often_it_is_looked_for() throws Exception {
         try (var room = new OutboxBot()) {
-            var ask = room.said("alice", "whoami", Manner.ADDRESSED);
+            var ask = room.said("alice", "whoami", Addressing.ADDRESSED);
             inbox(room).add(ask, room.clock.now());
             room.looksForWhatOthersKept();
             room.looksForWhatOthersKept();
@@ -162,15 +162,15 @@ final class DeliveriesTest {
     @Test
     void a_chat_does_not_acknowledge_what_can_not_be_kept() {
         try (var room = new OutboxBot(store -> new Store(store.journal(), store.outbox(), new FullInbox()))) {
-            assertThatThrownBy(() -> room.hears(room.said("alice", "whoami", Manner.ADDRESSED)))
-                    .isInstanceOf(JournalException.class);
+            assertThatThrownBy(() -> room.hears(room.said("alice", "whoami", Addressing.ADDRESSED)))
+                    .isInstanceOf(StoreException.class);
         }
     }
 
     @Test
     void what_could_not_be_begun_because_the_store_failed_is_answered_when_it_does_not() throws Exception {
         try (var room = new OutboxBot(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
-            var ask = room.said("alice", "whoami", Manner.ADDRESSED);
+            var ask = room.said("alice", "whoami", Addressing.ADDRESSED);
             room.hears(ask);
             room.await(outboxEntry -> outboxEntry
                     .notice()
@@ -187,7 +187,7 @@ final class DeliveriesTest {
     @Test
     void an_order_that_could_not_be_begun_because_the_store_failed_is_not_obeyed_later() throws Exception {
         try (var room = new OutboxBot(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
-            room.hears(room.said("alice", "retry", Manner.ADDRESSED));
+            room.hears(room.said("alice", "retry", Addressing.ADDRESSED));
             room.await(outboxEntry -> outboxEntry
                     .notice()
                     .text()
@@ -201,7 +201,7 @@ final class DeliveriesTest {
     @Test
     void what_the_store_failed_at_in_the_middle_is_told_of_once_and_not_at_the_next_start_again() throws Exception {
         try (var room = new OutboxBot(store -> new FailingStore(store, 3, FailingStore.Manner.LOST).store())) {
-            room.hears(room.said("alice", "whoami", Manner.ADDRESSED));
+            room.hears(room.said("alice", "whoami", Addressing.ADDRESSED));
             room.await(outboxEntry -> outboxEntry
                     .notice()
                     .text()
@@ -222,25 +222,25 @@ final class DeliveriesTest {
     /// An inbox on a full disk.
     private static final class FullInbox implements Inbox {
         @Override
-        public boolean add(Incoming incoming, Instant at) {
-            throw new JournalException("the disk is full");
+        public boolean add(IncomingMessage incoming, Instant at) {
+            throw new StoreException("the disk is full");
         }
 
         @Override
-        public boolean claim(Incoming incoming) {
+        public boolean claim(IncomingMessage incoming) {
             return false;
         }
 
         @Override
-        public void markDone(Incoming incoming) {}
+        public void markDone(IncomingMessage incoming) {}
 
         @Override
-        public List<Incoming> kept() {
+        public List<IncomingMessage> kept() {
             return List.of();
         }
 
         @Override
-        public List<Left> unfinished(Instant now) {
+        public List<UnfinishedMessage> unfinished(Instant now) {
             return List.of();
         }
     }

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.engine;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -10,15 +10,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /// A journal that throws for some events, either without writing them or after writing them.
-record FailingAppends(Journal journal, Predicate<RunEvent> lost, Predicate<RunEvent> unanswered) implements Journal {
+record FailingAppends(AuditRecord journal, Predicate<RunEvent> lost, Predicate<RunEvent> unanswered)
+        implements AuditRecord {
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         if (lost.test(event)) {
-            throw new JournalException("the disk is full");
+            throw new StoreException("the disk is full");
         }
         var entry = journal.append(run, after, at, event, outboxEntries);
         if (unanswered.test(event)) {
-            throw new JournalException("no answer");
+            throw new StoreException("no answer");
         }
         return entry;
     }

@@ -2,8 +2,8 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
@@ -113,18 +113,18 @@ final class FailingWritesTest {
 
     /// A chat redelivers a message that was not acknowledged.
     private static void says(OutboxBot room, String who, String text) {
-        var incoming = room.said(who, text, Incoming.Manner.ADDRESSED);
+        var incoming = room.said(who, text, IncomingMessage.Addressing.ADDRESSED);
         try {
             room.hears(incoming);
-        } catch (JournalException _) {
+        } catch (StoreException _) {
             hearsAgain(room, incoming);
         }
     }
 
-    private static void hearsAgain(OutboxBot room, Incoming incoming) {
+    private static void hearsAgain(OutboxBot room, IncomingMessage incoming) {
         try {
             room.hears(incoming);
-        } catch (JournalException _) {
+        } catch (StoreException _) {
             // Again not acknowledged. The message is not lost, because the chat still has it.
         }
     }

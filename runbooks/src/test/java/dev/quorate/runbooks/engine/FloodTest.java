@@ -3,8 +3,8 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ final class FloodTest {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
             for (var i = 0; i < 1_000; i++) {
-                room.hears(room.said("carol", "whoami", Manner.ADDRESSED));
+                room.hears(room.said("carol", "whoami", Addressing.ADDRESSED));
             }
             room.reply("bob", "approve " + plan);
             room.awaits(RunState.DONE);

@@ -3,7 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.LargeDatabase;
@@ -78,10 +78,10 @@ final class LargeDatabaseTest {
     void a_stop_ends_a_snapshot_that_arrives() throws Exception {
         try (var room = new OutboxBot()) {
             database(room, 1000 * GIB, MIB);
-            room.hears(room.said("bob", "approve " + room.plan(), Manner.ADDRESSED));
+            room.hears(room.said("bob", "approve " + room.plan(), Addressing.ADDRESSED));
             room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.CardShown(var card)
                     && card.last().contains("have arrived"));
-            room.hears(room.said("carol", "stop", Manner.ADDRESSED));
+            room.hears(room.said("carol", "stop", Addressing.ADDRESSED));
             room.awaits(RunState.STOPPED);
             assertThat(room.cluster.acts()).isEmpty();
         }

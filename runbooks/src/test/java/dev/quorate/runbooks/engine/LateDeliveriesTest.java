@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
@@ -24,7 +24,7 @@ final class LateDeliveriesTest {
     @Test
     void an_ask_that_comes_again_while_its_plan_waits_and_when_it_is_over_is_one_plan() throws Exception {
         try (var room = new OutboxBot()) {
-            var ask = room.said("alice", ASK, Manner.ADDRESSED);
+            var ask = room.said("alice", ASK, Addressing.ADDRESSED);
             room.hears(ask);
             var plan = brief(room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.CardShown));
             comesAgain(room, ask);
@@ -41,7 +41,7 @@ final class LateDeliveriesTest {
     @Test
     void an_ask_that_comes_late_is_planned_from_what_is_there_when_it_comes() throws Exception {
         try (var room = new OutboxBot()) {
-            var ask = room.said("alice", ASK, Manner.ADDRESSED);
+            var ask = room.said("alice", ASK, Addressing.ADDRESSED);
             room.clock.advance(LATE);
             room.hears(ask);
             var card = ((Notice.CardShown) room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.CardShown))
@@ -58,7 +58,7 @@ final class LateDeliveriesTest {
             room.rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
             room.returns();
             var plan = room.plan();
-            var vote = room.said("bob", "approve " + plan, Manner.ADDRESSED);
+            var vote = room.said("bob", "approve " + plan, Addressing.ADDRESSED);
             room.hears(vote);
             comesAgain(room, vote);
             assertThat(room.record())
@@ -75,13 +75,13 @@ final class LateDeliveriesTest {
     @Test
     void a_vote_that_comes_late_counts_while_the_plan_waits_and_not_afterwards() throws Exception {
         try (var room = new OutboxBot()) {
-            var inTime = room.said("bob", "approve " + room.plan(), Manner.ADDRESSED);
+            var inTime = room.said("bob", "approve " + room.plan(), Addressing.ADDRESSED);
             room.clock.advance(LATE);
             room.hears(inTime);
             room.awaits(RunState.DONE);
         }
         try (var room = new OutboxBot()) {
-            var tooLate = room.said("bob", "approve " + room.plan(), Manner.ADDRESSED);
+            var tooLate = room.said("bob", "approve " + room.plan(), Addressing.ADDRESSED);
             room.clock.advance(LATE.multipliedBy(3));
             room.hears(tooLate);
             room.awaits(RunState.EXPIRED);
@@ -93,7 +93,7 @@ final class LateDeliveriesTest {
     void an_approval_that_comes_after_a_denial_which_was_said_later_starts_nothing() throws Exception {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
-            var approval = room.said("bob", "approve " + plan, Manner.ADDRESSED);
+            var approval = room.said("bob", "approve " + plan, Addressing.ADDRESSED);
             room.reply("carol", "deny " + plan + " because no");
             room.awaits(RunState.DENIED);
             comesAgain(room, approval);
@@ -101,7 +101,7 @@ final class LateDeliveriesTest {
         }
     }
 
-    private static void comesAgain(OutboxBot room, Incoming incoming) {
+    private static void comesAgain(OutboxBot room, IncomingMessage incoming) {
         RETRIES.forEach(pause -> {
             room.clock.advance(pause);
             room.hears(incoming);

@@ -2,10 +2,10 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.store.Inbox;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
@@ -31,7 +31,7 @@ final class LateOrdersTest {
                 }
                 return Optional.empty();
             };
-            var resume = room.said("carol", "resume", Manner.ADDRESSED);
+            var resume = room.said("carol", "resume", Addressing.ADDRESSED);
             room.hears(resume);
             Await.latch("the lookup", looked);
             assertThat(room.reply("carol", "stop").text()).contains("The run is stopped, so `stop` does not apply.");
@@ -47,10 +47,10 @@ final class LateOrdersTest {
     @Test
     void an_order_that_was_kept_and_not_begun_is_not_obeyed_by_the_next_start_but_a_stop_is() throws Exception {
         try (var room = stopped()) {
-            var resume = room.said("carol", "resume", Manner.ADDRESSED);
+            var resume = room.said("carol", "resume", Addressing.ADDRESSED);
             room.dies();
             room.journal.store().inbox().add(resume, room.clock.now());
-            var stop = room.said("carol", "stop", Manner.ADDRESSED);
+            var stop = room.said("carol", "stop", Addressing.ADDRESSED);
             room.journal.store().inbox().add(stop, room.clock.now());
             room.returns();
             assertThat(room.await(outboxEntry -> outboxEntry.place().equals(resume.place()))
@@ -70,7 +70,7 @@ final class LateOrdersTest {
                 new OutboxBot(store -> new Store(store.journal(), store.outbox(), new Watched(store.inbox(), looks)))) {
             var plan = room.plan();
             room.awaitEmptyInbox();
-            var denial = room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED);
+            var denial = room.said("carol", "deny " + plan + " because no", Addressing.ADDRESSED);
             room.dies();
             room.journal.store().inbox().add(denial, room.clock.now());
             room.doubts = (_, _) -> {
@@ -90,28 +90,28 @@ final class LateOrdersTest {
     /// Counts the reads of messages that other bots have stored.
     private record Watched(Inbox inbox, AtomicInteger looks) implements Inbox {
         @Override
-        public boolean add(Incoming incoming, Instant at) {
+        public boolean add(IncomingMessage incoming, Instant at) {
             return inbox.add(incoming, at);
         }
 
         @Override
-        public boolean claim(Incoming incoming) {
+        public boolean claim(IncomingMessage incoming) {
             return inbox.claim(incoming);
         }
 
         @Override
-        public void markDone(Incoming incoming) {
+        public void markDone(IncomingMessage incoming) {
             inbox.markDone(incoming);
         }
 
         @Override
-        public List<Incoming> kept() {
+        public List<IncomingMessage> kept() {
             looks.incrementAndGet();
             return inbox.kept();
         }
 
         @Override
-        public List<Left> unfinished(Instant now) {
+        public List<UnfinishedMessage> unfinished(Instant now) {
             return inbox.unfinished(now);
         }
     }
@@ -120,7 +120,7 @@ final class LateOrdersTest {
         var room = new OutboxBot();
         var plan = room.plan();
         room.interceptor.before("Fence", () -> {
-            room.hears(room.said("carol", "stop", Manner.ADDRESSED));
+            room.hears(room.said("carol", "stop", Addressing.ADDRESSED));
             room.await(outboxEntry -> outboxEntry.notice().text().contains("asked to stop"));
         });
         room.reply("bob", "approve " + plan);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.Notice.Audience;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.runbooks.stage.OutboxBot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,18 +15,20 @@ final class MessageFilterTest {
     @Test
     void people_who_talk_among_themselves_are_not_interrupted_but_a_command_is_answered() throws Exception {
         try (var room = new OutboxBot()) {
-            room.hears(room.said("alice", "I think the disk is gone", Manner.OVERHEARD));
-            room.hears(room.said("alice", "ok, thanks!", Manner.OVERHEARD));
+            room.hears(room.said("alice", "I think the disk is gone", Addressing.OVERHEARD));
+            room.hears(room.said("alice", "ok, thanks!", Addressing.OVERHEARD));
             room.awaitEmptyInbox();
             assertThat(room.texts()).isEmpty();
-            assertThat(room.reply("alice", "status", Manner.OVERHEARD).text()).startsWith("Nothing is open");
+            assertThat(room.reply("alice", "status", Addressing.OVERHEARD).text())
+                    .startsWith("Nothing is open");
         }
     }
 
     @Test
     void a_mistyped_command_gets_its_refusal_also_when_it_is_overheard() throws Exception {
         try (var room = new OutboxBot()) {
-            assertThat(room.reply("alice", "stop it at once", Manner.OVERHEARD).text())
+            assertThat(room.reply("alice", "stop it at once", Addressing.OVERHEARD)
+                            .text())
                     .contains("There is more after `stop`");
         }
     }
@@ -45,7 +47,7 @@ final class MessageFilterTest {
             })
     void questions_are_answered_in_private_over_all_clusters_of_the_chat(String question) throws Exception {
         try (var room = new OutboxBot()) {
-            assertThat(room.reply("alice", question, Manner.PRIVATE)).isNotInstanceOf(Notice.Refused.class);
+            assertThat(room.reply("alice", question, Addressing.PRIVATE)).isNotInstanceOf(Notice.Refused.class);
         }
     }
 
@@ -61,7 +63,7 @@ final class MessageFilterTest {
             })
     void nothing_is_asked_for_decided_or_ordered_in_private(String word) throws Exception {
         try (var room = new OutboxBot()) {
-            assertThat(room.reply("alice", word, Manner.PRIVATE).text())
+            assertThat(room.reply("alice", word, Addressing.PRIVATE).text())
                     .contains("Go to the cluster's room: prod-eu in slack:C1.");
             assertThat(room.journal.runs()).isEmpty();
         }
@@ -70,12 +72,13 @@ final class MessageFilterTest {
     @Test
     void a_stranger_learns_in_private_only_who_they_are_not_and_what_there_is() throws Exception {
         try (var room = new OutboxBot()) {
-            assertThat(room.reply("mallory", "health", Manner.PRIVATE).text())
+            assertThat(room.reply("mallory", "health", Addressing.PRIVATE).text())
                     .contains("I do not know who slack:mallory is");
-            assertThat(room.reply("mallory", "open sesame", Manner.PRIVATE).text())
+            assertThat(room.reply("mallory", "open sesame", Addressing.PRIVATE).text())
                     .contains("I do not know who");
-            assertThat(room.reply("mallory", "help", Manner.PRIVATE).text()).contains("approve PLAN");
-            assertThat(room.reply("mallory", "whoami", Manner.PRIVATE).text()).contains("I do not know who");
+            assertThat(room.reply("mallory", "help", Addressing.PRIVATE).text()).contains("approve PLAN");
+            assertThat(room.reply("mallory", "whoami", Addressing.PRIVATE).text())
+                    .contains("I do not know who");
         }
     }
 

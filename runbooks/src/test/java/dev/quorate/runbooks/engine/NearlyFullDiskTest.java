@@ -7,9 +7,9 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.LargeDatabase;
 import dev.quorate.runbooks.stage.OutboxBot;
@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 
 /// On a nearly full disk, the bot starts nothing that it could not record. Work in progress continues.
 final class NearlyFullDiskTest {
-    private static final Disk.Room AMPLE = new Disk.Room("/var/lib/quorate", 900L << 20, 10L << 30);
-    private static final Disk.Room SCARCE = new Disk.Room("/var/lib/quorate", 500L << 20, 10L << 30);
+    private static final Disk.Space AMPLE = new Disk.Space("/var/lib/quorate", 900L << 20, 10L << 30);
+    private static final Disk.Space SCARCE = new Disk.Space("/var/lib/quorate", 500L << 20, 10L << 30);
 
-    private final AtomicReference<Disk.Room> now = new AtomicReference<>(AMPLE);
+    private final AtomicReference<Disk.Space> now = new AtomicReference<>(AMPLE);
 
     private OutboxBot room() {
         return new OutboxBot(store -> new Store(store.journal(), store.outbox(), store.inbox(), now::get));
@@ -86,14 +86,14 @@ final class NearlyFullDiskTest {
         try (var room = room()) {
             var plan = room.plan();
             now.set(SCARCE);
-            room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
+            room.hears(room.said("bob", "approve " + plan, Addressing.ADDRESSED));
             var refused = room.await(outboxEntry -> outboxEntry.notice().text().contains("Only 500 MiB"));
             assertThat(refused.text())
                     .startsWith("The vote does not count. Only 500 MiB")
                     .endsWith("When that has changed, say `approve " + plan + "` again.");
             assertThat(room.cluster.acts()).isEmpty();
             now.set(AMPLE);
-            room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
+            room.hears(room.said("bob", "approve " + plan, Addressing.ADDRESSED));
             room.awaits(RunState.DONE);
         }
     }
@@ -103,7 +103,7 @@ final class NearlyFullDiskTest {
         try (var room = room()) {
             var plan = room.plan();
             room.interceptor.before("Fence", () -> now.set(SCARCE));
-            room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
+            room.hears(room.said("bob", "approve " + plan, Addressing.ADDRESSED));
             room.awaits(RunState.DONE);
             assertThat(now.get()).isEqualTo(SCARCE);
         }
@@ -124,7 +124,7 @@ final class NearlyFullDiskTest {
     @Test
     void a_disk_that_does_not_say_starts_nothing_either() throws Exception {
         try (var room = new OutboxBot(store -> new Store(store.journal(), store.outbox(), store.inbox(), () -> {
-            throw new JournalException("The free space in /state cannot be told; look with df");
+            throw new StoreException("The free space in /state cannot be told; look with df");
         }))) {
             assertThat(room.reply("alice", "replace member 10.0.1.2 because it is dead")
                             .text())
@@ -136,10 +136,10 @@ final class NearlyFullDiskTest {
 
     @Test
     void a_twentieth_has_to_be_free_and_neither_less_than_half_a_gibibyte_nor_more_than_four() {
-        assertThat(new Disk.Room("/", 0, 2L << 30).neededBytes()).isEqualTo(512L << 20);
-        assertThat(new Disk.Room("/", 0, 40L << 30).neededBytes()).isEqualTo(2L << 30);
-        assertThat(new Disk.Room("/", 0, 4000L << 30).neededBytes()).isEqualTo(4L << 30);
-        assertThat(new Disk.Room("/", (2L << 30) - 1, 40L << 30).isShort()).isTrue();
-        assertThat(new Disk.Room("/", 2L << 30, 40L << 30).isShort()).isFalse();
+        assertThat(new Disk.Space("/", 0, 2L << 30).neededBytes()).isEqualTo(512L << 20);
+        assertThat(new Disk.Space("/", 0, 40L << 30).neededBytes()).isEqualTo(2L << 30);
+        assertThat(new Disk.Space("/", 0, 4000L << 30).neededBytes()).isEqualTo(4L << 30);
+        assertThat(new Disk.Space("/", (2L << 30) - 1, 40L << 30).isLow()).isTrue();
+        assertThat(new Disk.Space("/", 2L << 30, 40L << 30).isLow()).isFalse();
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
 import java.util.List;
@@ -32,8 +32,8 @@ final class ObjectionsTest {
             throws InterruptedException {
         var plan = room.plan();
         for (var words : OBJECTIONS) {
-            for (var manner : List.of(Manner.ADDRESSED, Manner.OVERHEARD)) {
-                assertThat(room.reply("bob", words, manner).text())
+            for (var addressing : List.of(Addressing.ADDRESSED, Addressing.OVERHEARD)) {
+                assertThat(room.reply("bob", words, addressing).text())
                         .as(words)
                         .contains("stop no run and deny no plan", TITLE, "`deny " + plan + " because ...`");
             }
@@ -49,7 +49,7 @@ final class ObjectionsTest {
         var answer = new CompletableFuture<String>();
         room.interceptor.before(
                 "Fence",
-                () -> answer.complete(room.reply("carol", "do NOT touch 10.0.1.2", Manner.OVERHEARD)
+                () -> answer.complete(room.reply("carol", "do NOT touch 10.0.1.2", Addressing.OVERHEARD)
                         .text()));
         room.reply("bob", "approve " + plan);
         room.awaits(RunState.DONE);
@@ -68,11 +68,11 @@ final class ObjectionsTest {
 
     @Test
     void overheard_words_that_concern_no_open_plan_get_no_answer() throws InterruptedException {
-        room.hears(room.said("bob", "do not touch 10.0.1.2", Manner.OVERHEARD));
+        room.hears(room.said("bob", "do not touch 10.0.1.2", Addressing.OVERHEARD));
         room.awaitEmptyInbox();
         room.plan();
         for (var talk : List.of("do not touch 10.0.1.9", "don't worry about it", "wait for the logs")) {
-            room.hears(room.said("bob", talk, Manner.OVERHEARD));
+            room.hears(room.said("bob", talk, Addressing.OVERHEARD));
         }
         room.awaitEmptyInbox();
         assertThat(room.texts()).noneMatch(text -> text.contains("I did nothing"));

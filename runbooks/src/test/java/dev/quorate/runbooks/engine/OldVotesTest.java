@@ -6,7 +6,7 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
@@ -74,7 +74,10 @@ final class OldVotesTest {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.dies();
-            room.journal.store().inbox().add(room.said("bob", "approve " + plan, Manner.ADDRESSED), room.clock.now());
+            room.journal
+                    .store()
+                    .inbox()
+                    .add(room.said("bob", "approve " + plan, Addressing.ADDRESSED), room.clock.now());
 
             room.returns();
 

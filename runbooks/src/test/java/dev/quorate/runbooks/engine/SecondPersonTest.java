@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -147,11 +147,11 @@ final class SecondPersonTest {
     }
 
     private static void saysAs(OutboxBot room, String who, String text) {
-        room.hears(new Incoming(
+        room.hears(new IncomingMessage(
                 new Account("slack", who, Optional.of("root")),
                 new Place(OutboxBot.ROOM, "as " + who),
                 text,
-                Manner.ADDRESSED,
+                Addressing.ADDRESSED,
                 Optional.of("as " + who)));
     }
 
@@ -203,7 +203,7 @@ final class SecondPersonTest {
         var room = new OutboxBot();
         var plan = room.plan();
         room.interceptor.before("Save", () -> {
-            room.hears(room.said(who, "stop", Manner.ADDRESSED));
+            room.hears(room.said(who, "stop", Addressing.ADDRESSED));
             room.await(told -> told.notice().text().contains("asked to stop"));
         });
         room.reply("bob", "approve " + plan);
@@ -216,7 +216,7 @@ final class SecondPersonTest {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.interceptor.before("Fence", () -> {
-                room.hears(room.said("bob", "stop", Manner.ADDRESSED));
+                room.hears(room.said("bob", "stop", Addressing.ADDRESSED));
                 room.await(told -> told.notice().text().contains("asked to stop"));
             });
             room.reply("bob", "approve " + plan);
@@ -234,7 +234,7 @@ final class SecondPersonTest {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.interceptor.before("Fence", () -> {
-                room.hears(room.said("bob", "stop", Manner.ADDRESSED));
+                room.hears(room.said("bob", "stop", Addressing.ADDRESSED));
                 room.await(told -> told.notice().text().contains("asked to stop"));
             });
             room.reply("bob", "approve " + plan);
@@ -255,7 +255,7 @@ final class SecondPersonTest {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.interceptor.before("Save", room::dies);
-            room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
+            room.hears(room.said("bob", "approve " + plan, Addressing.ADDRESSED));
             room.await(() -> room.record().stream().anyMatch(RunEvent.Intended.class::isInstance));
             room.parks();
             room.clock.advance(Duration.ofHours(5));

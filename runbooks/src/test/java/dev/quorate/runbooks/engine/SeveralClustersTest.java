@@ -3,7 +3,7 @@ package dev.quorate.runbooks.engine;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.access.ClusterPorts;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -46,7 +46,7 @@ final class SeveralClustersTest {
     }
 
     private void says(Account who, String thread, String text) {
-        bot.engine().handle(new Incoming(who, new Place("console:ops", thread), text));
+        bot.engine().handle(new IncomingMessage(who, new Place("console:ops", thread), text));
     }
 
     /// Waits for a matching notice in that thread, skipping the earlier notices.

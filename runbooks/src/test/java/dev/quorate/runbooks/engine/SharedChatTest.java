@@ -9,9 +9,9 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.StandbyConsoleHandler;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -92,7 +92,7 @@ final class SharedChatTest {
     /// A vote belongs to the person, whichever bot received it.
     @Test
     void whoever_asked_here_does_not_approve_there() throws Exception {
-        leading.handle(new Incoming(
+        leading.handle(new IncomingMessage(
                 new Account("unix", "alice"),
                 new Place("console:ops", "t1"),
                 "replace member 10.0.1.2 because its disk died"));
@@ -179,6 +179,6 @@ final class SharedChatTest {
     }
 
     private void says(String who, String text, String thread) {
-        standby.handle(new Incoming(new Account("unix", who), new Place("console:ops", thread), text));
+        standby.handle(new IncomingMessage(new Account("unix", who), new Place("console:ops", thread), text));
     }
 }

@@ -13,7 +13,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.question.Questions;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;
@@ -86,7 +86,7 @@ final class SmallQuestionsTest {
             assertThat(inRoom.text()).contains("discovery failed", "direct message");
             assertThat(inRoom.report().file()).isEmpty();
 
-            var direct = reported(room.reply("alice", "logs 10.0.1.2", Manner.PRIVATE));
+            var direct = reported(room.reply("alice", "logs 10.0.1.2", Addressing.PRIVATE));
             assertThat(direct.report().file().orElseThrow().text()).containsPattern("(?m)^! .* UTC  discovery failed");
         }
     }
@@ -128,7 +128,7 @@ final class SmallQuestionsTest {
                     "--password \\\n s3cret",
                     "-u 'root:s3cret'",
                     "--endpoints=https://root:s3cret@h:2379")) {
-                room.hears(room.said("alice", "etcdctl " + secret + " alarm disarm", Manner.ADDRESSED));
+                room.hears(room.said("alice", "etcdctl " + secret + " alarm disarm", Addressing.ADDRESSED));
             }
             assertThat(room.journal.store().inbox().kept())
                     .hasSize(5)
@@ -152,7 +152,7 @@ final class SmallQuestionsTest {
                     "etcd is down",
                     "replace node2",
                     "etcdctl member list")) {
-                room.hears(room.said("alice", talk, Manner.OVERHEARD));
+                room.hears(room.said("alice", talk, Addressing.OVERHEARD));
             }
             room.awaitEmptyInbox();
             assertThat(room.texts()).isEmpty();

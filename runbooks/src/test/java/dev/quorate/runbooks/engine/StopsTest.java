@@ -3,7 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
 import java.util.Optional;
@@ -37,8 +37,8 @@ final class StopsTest {
             var plan = room.plan();
             var answer = new CompletableFuture<String>();
             room.interceptor.before("Fence", () -> {
-                answer.complete(
-                        room.reply("carol", "pause " + plan, Manner.OVERHEARD).text());
+                answer.complete(room.reply("carol", "pause " + plan, Addressing.OVERHEARD)
+                        .text());
                 stops(room);
             });
             room.reply("bob", "approve " + plan);
@@ -74,8 +74,8 @@ final class StopsTest {
         try (var room = new OutboxBot()) {
             var plan = parked(room);
             var inbox = room.journal.store().inbox();
-            inbox.add(room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED), room.clock.now());
-            inbox.add(room.said("bob", "stop", Manner.ADDRESSED), room.clock.now());
+            inbox.add(room.said("carol", "deny " + plan + " because no", Addressing.ADDRESSED), room.clock.now());
+            inbox.add(room.said("bob", "stop", Addressing.ADDRESSED), room.clock.now());
             var slow = new CountDownLatch(1);
             room.doubts = (who, _) -> {
                 if (who.equals("carol")) {
@@ -96,7 +96,7 @@ final class StopsTest {
         try (var room = new OutboxBot()) {
             parked(room);
             var inbox = room.journal.store().inbox();
-            var stop = room.said("bob", "stop", Manner.ADDRESSED);
+            var stop = room.said("bob", "stop", Addressing.ADDRESSED);
             inbox.add(stop, room.clock.now());
             inbox.claim(stop);
             room.returns();
@@ -117,7 +117,7 @@ final class StopsTest {
     }
 
     private static void stops(OutboxBot room) throws InterruptedException {
-        room.hears(room.said("carol", "stop", Manner.ADDRESSED));
+        room.hears(room.said("carol", "stop", Addressing.ADDRESSED));
         room.await(outboxEntry -> outboxEntry.notice().text().contains("asked to stop"));
     }
 

@@ -3,8 +3,8 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.runbooks.stage.OutboxBot;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,10 +31,11 @@ final class UnansweredWriteTest {
                     .plan()
                     .digest()
                     .brief();
-            assertThat(room.reply("bob", "approve " + first + " because it is dead", Manner.ADDRESSED)
+            assertThat(room.reply("bob", "approve " + first + " because it is dead", Addressing.ADDRESSED)
                             .text())
                     .contains("My own database (not etcd's) failed while I answered this: no answer.");
-            assertThat(room.reply("bob", "approve " + second, Manner.ADDRESSED).text())
+            assertThat(room.reply("bob", "approve " + second, Addressing.ADDRESSED)
+                            .text())
                     .contains("holds the cluster");
             assertThat(room.cluster.acts()).isEmpty();
         }

@@ -5,10 +5,10 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
@@ -76,14 +76,14 @@ final class MemoryBot implements ChatPort.Live {
     }
 
     void handle(String person, String words) {
-        run(() -> engine.handle(new Incoming(new Account("unix", person), new Place(ROOM, THREAD), words)));
+        run(() -> engine.handle(new IncomingMessage(new Account("unix", person), new Place(ROOM, THREAD), words)));
     }
 
     private void run(Runnable work) {
         scheduler.begin("work", () -> {
             try {
                 work.run();
-            } catch (Journal.JournalException e) {
+            } catch (AuditRecord.StoreException e) {
                 post("error", "", "", "the store failed: " + e.getMessage());
             }
         });

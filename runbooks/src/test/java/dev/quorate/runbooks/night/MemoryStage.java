@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.Spool;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
@@ -93,7 +93,7 @@ class MemoryStage implements Stage {
     }
 
     private MemoryBot startBot() {
-        var store = new Store(disk, disk, disk, Disk.ENDLESS, Spool.NONE, memory.sightings(), disk);
+        var store = new Store(disk, disk, disk, Disk.ENDLESS, HostOutputSpool.NONE, memory.sightings(), disk);
         var started = new MemoryBot(cluster, store, clock, isWatched, line -> {
             noteLine(line);
             room.add(line);

@@ -2,12 +2,12 @@ package dev.quorate.runbooks.promise;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 
 /// Intercepts the bot's actions on the cluster. The snapshot before the first change may fail, or something may happen
 /// during it. Each change is checked against the promise and then refused, since nothing later matters here.
-record ActionInterceptor(SimulatedCluster cluster, Supplier<Optional<Outcome>> saving, Runnable changing)
+record ActionInterceptor(SimulatedCluster cluster, Supplier<Optional<CallOutcome>> saving, Runnable changing)
         implements ForwardingEtcd, ForwardingHosts {
-    private static final Outcome ENOUGH = new Outcome.Refused("that is enough for today");
+    private static final CallOutcome ENOUGH = new CallOutcome.Refused("that is enough for today");
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         if (call instanceof EtcdCall.Save) {
             return saving.get().orElseGet(() -> cluster.call(call, via, deadline));
         }
@@ -29,7 +29,7 @@ record ActionInterceptor(SimulatedCluster cluster, Supplier<Optional<Outcome>> s
     }
 
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
         changing.run();
         return ENOUGH;
     }

@@ -3,11 +3,11 @@ package dev.quorate.runbooks.promise;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -339,14 +339,14 @@ final class History implements AutoCloseable {
     }
 
     /// Plays events during the snapshot, which changes nothing yet.
-    private Optional<Outcome> saving() {
+    private Optional<CallOutcome> saving() {
         var run = open().orElseThrow();
         if (is(0.35)) {
             var who = oneOf(HUMANS);
             hears(run, who, "unix", false, false, true);
             var stop = handle(who, "unix", false, "stop " + brief(run));
             await(() -> store.inbox().unfinished(machines.clock(machine).now()).stream()
-                    .noneMatch(left -> left.incoming().equals(stop)));
+                    .noneMatch(unfinishedMessage -> unfinishedMessage.incoming().equals(stop)));
         }
         // By this point, a machine that had lost the time has it again.
         machines.findTime();
@@ -356,7 +356,7 @@ final class History implements AutoCloseable {
             // Must return immediately, because the run is waiting for this call.
             var _ = engine.parkRuns(Duration.ZERO);
         }
-        return is(0.15) ? Optional.of(new Outcome.Refused("the disk is full")) : Optional.empty();
+        return is(0.15) ? Optional.of(new CallOutcome.Refused("the disk is full")) : Optional.empty();
     }
 
     private void changing() {
@@ -403,12 +403,12 @@ final class History implements AutoCloseable {
         settles();
     }
 
-    private Incoming handle(String who, String chat, boolean masked, String text) {
+    private IncomingMessage handle(String who, String chat, boolean masked, String text) {
         var account = new Account(chat, who, masked ? Optional.of("root") : Optional.empty());
         var id = "d" + ++said;
         note(account + " says " + text);
         var place = new Place(Optional.ofNullable(ROOMS.get(chat)).orElseThrow(), id);
-        var incoming = new Incoming(account, place, text, Manner.ADDRESSED, Optional.of(id));
+        var incoming = new IncomingMessage(account, place, text, Addressing.ADDRESSED, Optional.of(id));
         engine.handle(incoming);
         return incoming;
     }

@@ -37,7 +37,7 @@ record PeopleConfiguration(Map<String, String> names, Set<String> oncall, boolea
     }
 
     @Override
-    public Optional<Person> whois(Account account) {
+    public Optional<Person> findByAccount(Account account) {
         return account.by().isPresent() && !allowAs ? Optional.empty() : person(account.id());
     }
 
@@ -52,7 +52,7 @@ record PeopleConfiguration(Map<String, String> names, Set<String> oncall, boolea
     }
 
     @Override
-    public Optional<Person> named(String name) {
+    public Optional<Person> findByName(String name) {
         return names.entrySet().stream()
                 .filter(entry -> entry.getValue().equals(name))
                 .findFirst()

@@ -13,7 +13,7 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Step;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
@@ -138,7 +138,7 @@ class SurvivorWithoutVoteTest {
 
     private static long revisionOnDisk(RehearsalBot bot) {
         var read = bot.cluster.readLogInUse(Scene.address(2), "/var/lib/etcd2", Duration.ofSeconds(1));
-        return ((LogRead.Read) read).database().orElseThrow().revision();
+        return ((WalResult.Read) read).database().orElseThrow().revision();
     }
 
     private static String runs(RehearsalBot bot, String ask) throws InterruptedException {

@@ -10,10 +10,10 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
@@ -132,7 +132,7 @@ final class RenewalRunTest {
         }
 
         @Override
-        public Outcome act(Action.OnHost action, Duration deadline) {
+        public CallOutcome act(Action.OnHost action, Duration deadline) {
             if (!(action instanceof Action.OnCertificates change)) {
                 return hosts().act(action, deadline);
             }
@@ -155,7 +155,7 @@ final class RenewalRunTest {
                     host.current = Objects.requireNonNull(kept.get(at));
                 }
             }
-            return new Outcome.Done(List.of());
+            return new CallOutcome.Done(List.of());
         }
     }
 }

@@ -18,7 +18,7 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,27 +44,27 @@ record EarlyNetwork(FaultyNetwork network) implements ForwardingEtcd, Forwarding
     }
 
     @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return network.etcd().has(change, endpoint, deadline);
+    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
+        return network.etcd().hasChange(change, endpoint, deadline);
     }
 
     @Override
-    public StoredMembers members(Url endpoint, Duration deadline) {
+    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
         return new StoredMembers.Unread("nobody can read its database from here");
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         return new Probe.Result.Untried("this API has no way to ask");
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         return Vitals.NONE;
     }
 
     @Override
-    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+    public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
         return Optional.empty();
     }
 
@@ -74,15 +74,15 @@ record EarlyNetwork(FaultyNetwork network) implements ForwardingEtcd, Forwarding
     }
 
     @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
         network.process().breathe();
         return network.world().isCutOff(host)
-                ? new LogRead.NotRead(FaultyNetwork.CUT)
+                ? new WalResult.NotRead(FaultyNetwork.CUT)
                 : network.hosts().readLog(host, dataDirectory, deadline);
     }
 
     @Override
-    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return readLog(host, dataDirectory, deadline);
     }
 
@@ -97,7 +97,7 @@ record EarlyNetwork(FaultyNetwork network) implements ForwardingEtcd, Forwarding
     }
 
     @Override
-    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return Acted.blindly(act(action, deadline));
+    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return ActionResult.withoutView(act(action, deadline));
     }
 }

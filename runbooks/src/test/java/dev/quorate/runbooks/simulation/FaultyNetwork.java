@@ -17,13 +17,13 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,7 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return call instanceof EtcdCall.Save
                 ? made(call.toString(), Optional.of(via.address()), () -> world.cluster.call(call, via, deadline))
                 : made(call.toString(), Optional.of(via.address()), () -> {
@@ -63,14 +63,14 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
         return made(action.toString(), Optional.of(action.host()), () -> {
             world.keeps(() -> world.checker.acts(action));
             return world.cluster.act(action, deadline);
         });
     }
 
-    private Outcome made(String what, Optional<Address> where, Supplier<Outcome> act) {
+    private CallOutcome made(String what, Optional<Address> where, Supplier<CallOutcome> act) {
         world.keeps(() -> process.beginsAct(what));
         try {
             return onTheWay(what, where, act);
@@ -79,7 +79,7 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
         }
     }
 
-    private Outcome onTheWay(String what, Optional<Address> where, Supplier<Outcome> act) {
+    private CallOutcome onTheWay(String what, Optional<Address> where, Supplier<CallOutcome> act) {
         process.breathe();
         process.takes(world.latencies.there());
         var death = world.isCalm() ? null : world.odds.deathAtAct();
@@ -88,14 +88,14 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
             process.blockIfDead();
         }
         if (where.filter(world::isCutOff).isPresent()) {
-            return new Outcome.Unknown(CUT);
+            return new CallOutcome.Unknown(CUT);
         }
         var mishap = world.expectMishap();
         world.checker.before();
         var outcome = act.get();
         world.note(what.split("\\[", 2)[0] + " -> " + outcome.getClass().getSimpleName());
         world.keeps(world.checker::after);
-        if (mishap == Failure.LATE && outcome instanceof Outcome.Unknown) {
+        if (mishap == Failure.LATE && outcome instanceof CallOutcome.Unknown) {
             world.checker.isOnItsWay();
             world.clockMayJump();
         }
@@ -136,36 +136,38 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return read("has", endpoint.address(), Shared.UNKNOWN, () -> world.cluster.has(change, endpoint, deadline));
+    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
+        return read(
+                "has", endpoint.address(), Shared.UNKNOWN, () -> world.cluster.hasChange(change, endpoint, deadline));
     }
 
     @Override
-    public StoredMembers members(Url endpoint, Duration deadline) {
+    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
         return read(
                 "members",
                 endpoint.address(),
                 new StoredMembers.Unread(CUT),
-                () -> world.cluster.members(endpoint, deadline));
+                () -> world.cluster.readStoredMembers(endpoint, deadline));
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         return read(
                 "mayAdminister",
                 endpoint.address(),
                 new Probe.Result.Untried(CUT),
-                () -> world.cluster.mayAdminister(endpoint, deadline));
+                () -> world.cluster.probeAdminRights(endpoint, deadline));
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return read("vitals", endpoint.address(), Vitals.NONE, () -> world.cluster.vitals(endpoint, parts, deadline));
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return read(
+                "vitals", endpoint.address(), Vitals.NONE, () -> world.cluster.readVitals(endpoint, parts, deadline));
     }
 
     @Override
-    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
-        return read("examine", host.address(), Optional.empty(), () -> world.cluster.examine(host, deadline));
+    public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
+        return read("examine", host.address(), Optional.empty(), () -> world.cluster.readDiagnostics(host, deadline));
     }
 
     @Override
@@ -177,17 +179,20 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
         return read(
-                "readLog", host, new LogRead.NotRead(CUT), () -> world.cluster.readLog(host, dataDirectory, deadline));
+                "readLog",
+                host,
+                new WalResult.NotRead(CUT),
+                () -> world.cluster.readLog(host, dataDirectory, deadline));
     }
 
     @Override
-    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return read(
                 "readLogInUse",
                 host,
-                new LogRead.NotRead(CUT),
+                new WalResult.NotRead(CUT),
                 () -> world.cluster.readLogInUse(host, dataDirectory, deadline));
     }
 
@@ -205,11 +210,11 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
 
     /// The action may be done and the look after it lost.
     @Override
-    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
         var outcome = act(action, deadline);
-        return new Acted(
+        return new ActionResult(
                 outcome,
-                outcome instanceof Outcome.Done
+                outcome instanceof CallOutcome.Done
                         ? read(
                                 "actAndLook",
                                 action.host(),

@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.simulation;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Outbox.Outgoing;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Inbox;
+import dev.quorate.core.port.store.Outbox.Outgoing;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -16,17 +16,17 @@ import java.util.function.Supplier;
 
 /// The store as one process of the bot reaches it: a write may fail, be kept though it failed, or be the last
 /// thing that the process does.
-record FaultyStore(World world, SimulatedProcess process) implements Journal, Inbox {
+record FaultyStore(World world, SimulatedProcess process) implements AuditRecord, Inbox {
     Store store() {
         return new Store(this, world.memory.outbox(), this);
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         return written(() -> {
             var told = new ArrayList<Outgoing>();
             var entry = world.memory.journal().append(run, after, at, event, end -> {
-                told.addAll(outboxEntries.about(end));
+                told.addAll(outboxEntries.createFor(end));
                 return told;
             });
             world.recorded(entry, told);
@@ -53,10 +53,10 @@ record FaultyStore(World world, SimulatedProcess process) implements Journal, In
         return result;
     }
 
-    private JournalException broken(String when) {
+    private StoreException broken(String when) {
         world.note("the store fails " + when + " a write");
         world.bringBackLater();
-        return new JournalException("the disk said no");
+        return new StoreException("the disk said no");
     }
 
     @Override
@@ -80,17 +80,17 @@ record FaultyStore(World world, SimulatedProcess process) implements Journal, In
     }
 
     @Override
-    public boolean add(Incoming incoming, Instant at) {
+    public boolean add(IncomingMessage incoming, Instant at) {
         return written(() -> world.memory.inbox().add(incoming, at));
     }
 
     @Override
-    public boolean claim(Incoming incoming) {
+    public boolean claim(IncomingMessage incoming) {
         return written(() -> world.memory.inbox().claim(incoming));
     }
 
     @Override
-    public void markDone(Incoming incoming) {
+    public void markDone(IncomingMessage incoming) {
         var _ = written(() -> {
             world.memory.inbox().markDone(incoming);
             return true;
@@ -98,12 +98,12 @@ record FaultyStore(World world, SimulatedProcess process) implements Journal, In
     }
 
     @Override
-    public List<Incoming> kept() {
+    public List<IncomingMessage> kept() {
         return world.memory.inbox().kept();
     }
 
     @Override
-    public List<Left> unfinished(Instant now) {
+    public List<UnfinishedMessage> unfinished(Instant now) {
         return world.memory.inbox().unfinished(now);
     }
 }

@@ -11,7 +11,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
@@ -203,7 +203,7 @@ final class GroundTruth {
         return host.seen()
                 .flatMap(facts -> facts.data()
                         .map(data -> world.cluster.readLog(host.address(), data.path(), Duration.ofSeconds(5))
-                                        instanceof LogRead.Read(var end, var database)
+                                        instanceof WalResult.Read(var end, var database)
                                 ? facts.with(data.with(Optional.of(end), database))
                                 : facts))
                 .<HostView>map(facts -> new HostView.Reached(host.address(), host.evidence(), facts))

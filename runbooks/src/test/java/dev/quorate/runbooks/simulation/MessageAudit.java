@@ -2,8 +2,8 @@ package dev.quorate.runbooks.simulation;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 /// said, that each message has one effect, and that the bot answers what it has accepted.
 final class MessageAudit {
     private final World world;
-    private final List<Incoming> all = new ArrayList<>();
-    private final Map<Place, Incoming> taken = new HashMap<>();
+    private final List<IncomingMessage> all = new ArrayList<>();
+    private final Map<Place, IncomingMessage> taken = new HashMap<>();
     private final Set<Place> places = new HashSet<>();
     private final Map<Place, Integer> effects = new HashMap<>();
     /// `PERSON VERB` of each vote and order on record: its line in the thread is the answer.
@@ -32,13 +32,13 @@ final class MessageAudit {
         this.world = world;
     }
 
-    void said(Incoming incoming) {
+    void said(IncomingMessage incoming) {
         all.add(incoming);
         places.add(incoming.place());
     }
 
     /// Notes that the message was acknowledged to the chat.
-    void taken(Incoming incoming) {
+    void taken(IncomingMessage incoming) {
         taken.put(incoming.place(), incoming);
     }
 

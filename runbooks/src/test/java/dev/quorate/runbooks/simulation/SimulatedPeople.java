@@ -4,10 +4,10 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
@@ -122,7 +122,8 @@ final class SimulatedPeople {
         var chat = CHATS.get(world.odds.upTo(2) - 1);
         var delivery = Optional.of("d" + ++number);
         var place = new Place(Optional.ofNullable(ROOMS.get(chat)).orElseThrow(), "t" + number);
-        var incoming = new Incoming(new Account(chat, who), place, text, Incoming.Manner.ADDRESSED, delivery);
+        var incoming = new IncomingMessage(
+                new Account(chat, who), place, text, IncomingMessage.Addressing.ADDRESSED, delivery);
         world.note(who + " says in " + chat + ": " + text);
         said.said(incoming);
         deliver(incoming);
@@ -131,13 +132,13 @@ final class SimulatedPeople {
         }
     }
 
-    private void deliver(Incoming incoming) {
+    private void deliver(IncomingMessage incoming) {
         world.time.in(
                 world.odds.is(0.1) ? world.odds.seconds(5, 60) : world.odds.seconds(0, 1), () -> attempt(incoming));
     }
 
     /// Redelivers the message until it is acknowledged.
-    private void attempt(Incoming incoming) {
+    private void attempt(IncomingMessage incoming) {
         if (!world.process().listens()) {
             world.time.in(Duration.ofSeconds(10), () -> attempt(incoming));
             return;
@@ -146,7 +147,7 @@ final class SimulatedPeople {
             try {
                 engine.handle(incoming);
                 said.taken(incoming);
-            } catch (Journal.JournalException e) {
+            } catch (AuditRecord.StoreException e) {
                 world.time.in(Duration.ofSeconds(5), () -> attempt(incoming));
             }
         });

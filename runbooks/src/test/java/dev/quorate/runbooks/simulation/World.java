@@ -6,9 +6,9 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Outbox.Outgoing;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox.Outgoing;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
@@ -177,7 +177,7 @@ final class World {
         try {
             work.run();
             return true;
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             note("the store failed: " + e.getMessage());
             return false;
         }

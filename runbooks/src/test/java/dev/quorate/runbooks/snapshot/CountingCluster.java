@@ -11,12 +11,12 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.ForwardingEtcdReader;
-import dev.quorate.core.port.Outcome;
-import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.RestoreTester;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Three members whose data is a revision and a number of keys. It remembers what each snapshot really holds, and so
 /// also serves as the restore test.
-final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, RestoreDrill {
+final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, RestoreTester {
     static final List<Url> ENDPOINTS = List.of(Scene.client(1), Scene.client(2), Scene.client(3));
 
     /// The oldest first.
@@ -45,7 +45,7 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
     long keys = 1000;
     long bytes = 1 << 20;
     /// What happens in the middle of a restore test.
-    Brake duringTest = Brake.NEVER;
+    Cancellation duringTest = Cancellation.NEVER;
     private final SettableClock clock;
     private final ClusterState scene = Scene.of(3).leads(3).state();
 
@@ -99,7 +99,7 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         var name = call.fileName();
         var sum = Fingerprint.sha256(name);
         taken.add(new Truth(name, clock.elapsed(), revision, keys, id, odd.contains(via)));
@@ -109,25 +109,25 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
                         .with(Provenance.OF_A_PLAN
                                 .from(id)
                                 .withSequence(Provenance.Sequence.next(folder.snapshots(), clock.now(), sum))));
-        return new Outcome.Done(List.of());
+        return new CallOutcome.Done(List.of());
     }
 
     @Override
-    public Optional<String> damage(Snapshot snapshot, Brake brake) {
+    public Optional<String> findDamage(Snapshot snapshot, Cancellation cancellation) {
         return Optional.empty();
     }
 
     @Override
-    public Optional<KeyCount> keys(Snapshot snapshot, Brake brake) {
+    public Optional<KeyCount> countKeys(Snapshot snapshot, Cancellation cancellation) {
         var count = truth(snapshot.fileName()).keys();
         return Optional.of(new KeyCount(snapshot.revision(), count, OptionalLong.of(count), OptionalLong.of(count)));
     }
 
     @Override
-    public Result restore(Snapshot snapshot, long hashAt, Brake brake) throws IOException {
+    public Result restore(Snapshot snapshot, long hashAt, Cancellation cancellation) throws IOException {
         var truth = truth(snapshot.fileName());
         restoreTests.add(truth.name());
-        duringTest.check();
+        duringTest.throwIfCanceled();
         return new Served(
                 new Version(3, 6, 7),
                 truth.revision(),

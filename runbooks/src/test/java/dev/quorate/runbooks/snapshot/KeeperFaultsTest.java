@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.RestoreTester;
 import dev.quorate.core.port.SnapshotFolder;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.core.snapshot.SnapshotProvider;
@@ -106,7 +106,7 @@ final class KeeperFaultsTest {
     @Test
     void restore_tests_that_run_out_of_memory_stop_until_somebody_allows_them() {
         cluster.duringTest = () -> {
-            throw new RestoreDrill.OutOfMemory("etcd ran out of memory");
+            throw new RestoreTester.OutOfMemory("etcd ran out of memory");
         };
         bot.periods(4);
         bot.restart();
@@ -116,8 +116,8 @@ final class KeeperFaultsTest {
         assertThat(bot.place.copies).containsKey(cluster.taken.getLast().name());
         assertThat(bot.room).hasSize(2).last().asString().contains("delete /snapshots/.unfinished-tests");
 
-        cluster.duringTest = Brake.NEVER;
-        cluster.folder.remember(SnapshotFolder.Memo.UNFINISHED_TESTS, Set.of());
+        cluster.duringTest = Cancellation.NEVER;
+        cluster.folder.writeMemo(SnapshotFolder.Memo.UNFINISHED_TESTS, Set.of());
         bot.periods(1);
         assertThat(bot.room.getLast()).contains("work again");
     }
@@ -125,7 +125,7 @@ final class KeeperFaultsTest {
     @Test
     void a_restore_test_that_ended_with_the_bot_is_not_repeated_but_one_that_gave_way_is() {
         cluster.duringTest = () -> {
-            throw new Brake.GaveWay("a plan runs");
+            throw new Cancellation.Preempted("a plan runs");
         };
         IntStream.range(0, 5).forEach(_ -> bot.after(Duration.ofMinutes(5)));
         cluster.duringTest = () -> {

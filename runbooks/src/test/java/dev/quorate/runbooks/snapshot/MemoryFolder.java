@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.port.SnapshotFolder;
 import dev.quorate.core.snapshot.SnapshotMetadata;
 import java.io.IOException;
@@ -40,12 +40,12 @@ final class MemoryFolder implements SnapshotFolder {
     }
 
     @Override
-    public Disk.Room room() {
-        return new Disk.Room("/snapshots", isFull ? 1 << 20 : 1L << 36, 1L << 37);
+    public Disk.Space space() {
+        return new Disk.Space("/snapshots", isFull ? 1 << 20 : 1L << 36, 1L << 37);
     }
 
     @Override
-    public void note(Snapshot snapshot) throws IOException {
+    public void writeMetadata(Snapshot snapshot) throws IOException {
         files.put(
                 snapshot.fileName(),
                 SnapshotMetadata.parse(
@@ -60,7 +60,7 @@ final class MemoryFolder implements SnapshotFolder {
     }
 
     @Override
-    public void sweep(String prefix) {}
+    public void deleteLeftovers(String prefix) {}
 
     @Override
     public boolean hasChanged(Snapshot snapshot) {
@@ -68,7 +68,7 @@ final class MemoryFolder implements SnapshotFolder {
     }
 
     @Override
-    public List<String> broken() {
+    public List<String> listResized() {
         return List.of();
     }
 
@@ -78,26 +78,26 @@ final class MemoryFolder implements SnapshotFolder {
     }
 
     @Override
-    public void receive(Snapshot described, InputStream bytes, Brake brake) throws IOException {
+    public void receive(Snapshot described, InputStream bytes, Cancellation cancellation) throws IOException {
         if (!Fingerprint.sha256(new String(bytes.readAllBytes(), StandardCharsets.UTF_8))
                 .equals(described.sha256())) {
-            throw new SecondPlace.DamagedCopy("it does not match its checksum");
+            throw new OffSiteStorage.DamagedCopy("it does not match its checksum");
         }
-        note(described);
+        writeMetadata(described);
     }
 
     @Override
-    public boolean adopt(String fileName, Instant now) {
+    public boolean importFile(String fileName, Instant now) {
         return false;
     }
 
     @Override
-    public Set<String> recall(Memo memo) {
+    public Set<String> readMemo(Memo memo) {
         return memos.getOrDefault(memo, Set.of());
     }
 
     @Override
-    public void remember(Memo memo, Set<String> lines) {
+    public void writeMemo(Memo memo, Set<String> lines) {
         memos.put(memo, Set.copyOf(lines));
     }
 }

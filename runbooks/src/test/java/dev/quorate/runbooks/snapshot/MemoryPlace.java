@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.snapshot.SnapshotMetadata;
 import java.io.ByteArrayInputStream;
@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A second place that can stall, fill up, forbid deleting, and have files lost or spoiled.
-final class MemoryPlace implements SecondPlace {
-    final Map<String, Listed> copies = new ConcurrentHashMap<>();
+final class MemoryPlace implements OffSiteStorage {
+    final Map<String, ListedCopy> copies = new ConcurrentHashMap<>();
     final Set<String> spoiled = ConcurrentHashMap.newKeySet();
     volatile State state = State.WORKING;
     volatile boolean allowsListing = true;
@@ -50,16 +50,17 @@ final class MemoryPlace implements SecondPlace {
     void spoil(String name) {
         spoiled.add(name);
         copies.computeIfPresent(
-                name, (_, copy) -> new Listed(copy.snapshot(), copy.storedBytes(), "v" + versions.incrementAndGet()));
+                name,
+                (_, copy) -> new ListedCopy(copy.snapshot(), copy.storedBytes(), "v" + versions.incrementAndGet()));
     }
 
-    private void enter(Brake brake, State... refusing) throws IOException {
+    private void enter(Cancellation cancellation, State... refusing) throws IOException {
         beforeCall.run();
-        brake.check();
+        cancellation.throwIfCanceled();
         for (var waits = 0; state == State.STALLED; waits++) {
             assertThat(waits).as("a call has a deadline").isLessThan(1000);
             clock.advance(Duration.ofSeconds(20));
-            brake.check();
+            cancellation.throwIfCanceled();
         }
         if (List.of(refusing).contains(state)) {
             throw new IOException("it is " + state);
@@ -72,16 +73,16 @@ final class MemoryPlace implements SecondPlace {
     }
 
     @Override
-    public boolean put(Snapshot snapshot, Brake brake) throws IOException {
-        enter(brake, State.FULL);
+    public boolean put(Snapshot snapshot, Cancellation cancellation) throws IOException {
+        enter(cancellation, State.FULL);
         store(snapshot, "v" + versions.incrementAndGet());
         spoiled.remove(snapshot.fileName());
         return true;
     }
 
     @Override
-    public void describe(Snapshot snapshot, Brake brake) throws IOException {
-        enter(brake, State.FULL, State.LOCKED);
+    public void writeMetadata(Snapshot snapshot, Cancellation cancellation) throws IOException {
+        enter(cancellation, State.FULL, State.LOCKED);
         store(snapshot, Objects.requireNonNull(copies.get(snapshot.fileName())).version());
     }
 
@@ -89,12 +90,12 @@ final class MemoryPlace implements SecondPlace {
         var noted = SnapshotMetadata.parse(SnapshotMetadata.forCopy(snapshot).toBytes())
                 .toSnapshot(snapshot.fileName(), Provenance.Maker.FETCH)
                 .orElseThrow();
-        copies.put(noted.fileName(), new Listed(noted, noted.bytes() + 200, version));
+        copies.put(noted.fileName(), new ListedCopy(noted, noted.bytes() + 200, version));
     }
 
     @Override
-    public List<Listed> list(Set<String> wanted, Brake brake) throws IOException {
-        enter(brake);
+    public List<ListedCopy> list(Set<String> wanted, Cancellation cancellation) throws IOException {
+        enter(cancellation);
         if (!allowsListing) {
             throw new IOException("access denied");
         }
@@ -102,13 +103,13 @@ final class MemoryPlace implements SecondPlace {
     }
 
     @Override
-    public boolean canOpen() {
+    public boolean canDecrypt() {
         return true;
     }
 
     @Override
-    public InputStream open(String fileName, Brake brake) throws IOException {
-        enter(brake);
+    public InputStream open(String fileName, Cancellation cancellation) throws IOException {
+        enter(cancellation);
         if (!copies.containsKey(fileName)) {
             throw new NoSuchFileException(fileName);
         }
@@ -117,8 +118,8 @@ final class MemoryPlace implements SecondPlace {
     }
 
     @Override
-    public void delete(String fileName, Brake brake) throws IOException {
-        enter(brake, State.LOCKED);
+    public void delete(String fileName, Cancellation cancellation) throws IOException {
+        enter(cancellation, State.LOCKED);
         copies.remove(fileName);
     }
 }

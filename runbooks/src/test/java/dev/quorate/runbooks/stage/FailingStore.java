@@ -3,13 +3,13 @@ package dev.quorate.runbooks.stage;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentId;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.IncidentJournal;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Inbox;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.Outbox;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// A store on a disk on which one write fails, or that one and all after it.
-public final class FailingStore implements Journal, Outbox, Inbox, IncidentJournal {
+public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentRecord {
     /// - `LOST`: it is not written
     /// - `WRITTEN`: it is written, and nobody knows: the answer to the sync did not come
     /// - `LOST_FOR_GOOD`: no later one is written either
@@ -87,7 +87,7 @@ public final class FailingStore implements Journal, Outbox, Inbox, IncidentJourn
         if (writes == fatal && (manner == Manner.WRITTEN || manner == Manner.ANSWERLESS_FOR_GOOD)) {
             var _ = change.get();
         }
-        throw new JournalException("the disk reports an error");
+        throw new StoreException("the disk reports an error");
     }
 
     private boolean isForGood() {
@@ -102,7 +102,7 @@ public final class FailingStore implements Journal, Outbox, Inbox, IncidentJourn
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         return write(true, () -> store.journal().append(run, after, at, event, outboxEntries));
     }
 
@@ -142,8 +142,8 @@ public final class FailingStore implements Journal, Outbox, Inbox, IncidentJourn
     }
 
     @Override
-    public List<IncidentId> of(String cluster) {
-        return store.incidents().of(cluster);
+    public List<IncidentId> ofCluster(String cluster) {
+        return store.incidents().ofCluster(cluster);
     }
 
     @Override
@@ -182,27 +182,27 @@ public final class FailingStore implements Journal, Outbox, Inbox, IncidentJourn
     }
 
     @Override
-    public boolean add(Incoming incoming, Instant at) {
+    public boolean add(IncomingMessage incoming, Instant at) {
         return write(false, () -> store.inbox().add(incoming, at));
     }
 
     @Override
-    public boolean claim(Incoming incoming) {
+    public boolean claim(IncomingMessage incoming) {
         return write(false, () -> store.inbox().claim(incoming));
     }
 
     @Override
-    public void markDone(Incoming incoming) {
+    public void markDone(IncomingMessage incoming) {
         write(() -> store.inbox().markDone(incoming));
     }
 
     @Override
-    public List<Incoming> kept() {
+    public List<IncomingMessage> kept() {
         return store.inbox().kept();
     }
 
     @Override
-    public List<Left> unfinished(Instant now) {
+    public List<UnfinishedMessage> unfinished(Instant now) {
         return store.inbox().unfinished(now);
     }
 

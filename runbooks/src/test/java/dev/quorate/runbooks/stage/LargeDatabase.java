@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.SnapshotReader.Transfer;
+import dev.quorate.core.port.SnapshotReader.TransferListener;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -85,7 +85,7 @@ public final class LargeDatabase {
     }
 
     /// Returns whether the whole database arrived before a timeout or a cancellation.
-    boolean saves(Duration still, Transfer transfer) throws InterruptedException {
+    boolean saves(Duration still, TransferListener transfer) throws InterruptedException {
         var from = clock.elapsed();
         var last = from;
         for (var before = 0L; arrived(from) < bytes; ) {
@@ -94,7 +94,7 @@ public final class LargeDatabase {
                 before = arrived(from);
                 last = clock.elapsed();
             }
-            if (!transfer.goesOn(before) || clock.elapsed().minus(last).compareTo(still) > 0) {
+            if (!transfer.shouldContinue(before) || clock.elapsed().minus(last).compareTo(still) > 0) {
                 return false;
             }
         }

@@ -6,11 +6,11 @@ import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.People;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.Outbox.Outgoing;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.testing.Await;
@@ -133,19 +133,21 @@ public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, Pe
     }
 
     @Override
-    public Optional<Person> whois(Account account) {
+    public Optional<Person> findByAccount(Account account) {
         return account.by().isPresent() && !allowAs
                 ? Optional.empty()
-                : named(names.getOrDefault(account.id(), account.id()));
+                : findByName(names.getOrDefault(account.id(), account.id()));
     }
 
     @Override
     public List<Person> all() {
-        return groups.keySet().stream().flatMap(name -> named(name).stream()).toList();
+        return groups.keySet().stream()
+                .flatMap(name -> findByName(name).stream())
+                .toList();
     }
 
     @Override
-    public Optional<Person> named(String name) {
+    public Optional<Person> findByName(String name) {
         return Optional.ofNullable(groups.get(name)).map(known -> new Person(name, known));
     }
 
@@ -154,18 +156,18 @@ public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, Pe
         return Set.of(new Account("slack", name));
     }
 
-    public void hears(Incoming incoming) {
+    public void hears(IncomingMessage incoming) {
         engine().handle(incoming);
     }
 
-    public Incoming said(String who, String text, Manner manner) {
+    public IncomingMessage said(String who, String text, Addressing addressing) {
         var id = "Ev" + ++said;
-        return new Incoming(new Account("slack", who), new Place(ROOM, id), text, manner, Optional.of(id));
+        return new IncomingMessage(new Account("slack", who), new Place(ROOM, id), text, addressing, Optional.of(id));
     }
 
     /// Sends the text and returns the first notice in the same place.
-    public Notice reply(String who, String text, Manner manner) throws InterruptedException {
-        var incoming = said(who, text, manner);
+    public Notice reply(String who, String text, Addressing addressing) throws InterruptedException {
+        var incoming = said(who, text, addressing);
         var before = outboxEntries().size();
         hears(incoming);
         if (text.matches("(approve|deny|stop|resume|retry|abort)\\b.*")) {
@@ -182,16 +184,17 @@ public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, Pe
 
     @Override
     public Notice reply(String who, String text) throws InterruptedException {
-        return reply(who, text, Manner.ADDRESSED);
+        return reply(who, text, Addressing.ADDRESSED);
     }
 
-    private boolean isDone(Incoming incoming) {
+    private boolean isDone(IncomingMessage incoming) {
         return store.inbox().unfinished(clock.now()).stream()
-                .noneMatch(left -> left.incoming().place().equals(incoming.place()));
+                .noneMatch(unfinishedMessage ->
+                        unfinishedMessage.incoming().place().equals(incoming.place()));
     }
 
     /// A message at which the store failed stays in the inbox until the next tick.
-    private boolean hasFailed(Incoming incoming) {
+    private boolean hasFailed(IncomingMessage incoming) {
         return outboxEntries().stream()
                 .anyMatch(told -> told.place().equals(incoming.place())
                         && told.notice().text().startsWith("My own database (not etcd's) failed"));

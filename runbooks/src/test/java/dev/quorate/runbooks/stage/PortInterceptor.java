@@ -13,13 +13,13 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
@@ -147,25 +147,25 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         beforeAct(call.getClass().getSimpleName());
         return cluster.call(call, via, deadline);
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         try {
             return database.isEmpty() || database.get().saves(still, transfer)
                     ? call(call, via, still)
-                    : new Outcome.NotNow("No snapshot was kept.");
+                    : new CallOutcome.NotNow("No snapshot was kept.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Outcome.NotNow("No snapshot was kept.");
+            return new CallOutcome.NotNow("No snapshot was kept.");
         }
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         return rights;
     }
 
@@ -183,7 +183,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
         beforeAct(action.getClass().getSimpleName());
         if (action instanceof Action.Start start) {
             database.ifPresent(large -> large.startsOn(start.host()));
@@ -193,8 +193,8 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     /// Leaves the look to the bot, because tests find their moment by counting its looks.
     @Override
-    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return Acted.blindly(act(action, deadline));
+    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return ActionResult.withoutView(act(action, deadline));
     }
 
     /// From now on the members show their metrics, and what their databases hold.
@@ -203,8 +203,8 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return showsVitals ? cluster.vitals(endpoint, parts, deadline) : Vitals.NONE;
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return showsVitals ? cluster.readVitals(endpoint, parts, deadline) : Vitals.NONE;
     }
 
     /// From now on the hosts show their logs. Most tests are about plans, and keep their texts free of them.
@@ -213,8 +213,8 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
-        return showsLogs ? cluster.examine(host, deadline) : Optional.empty();
+    public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
+        return showsLogs ? cluster.readDiagnostics(host, deadline) : Optional.empty();
     }
 
     @Override
@@ -228,15 +228,15 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
         var read = cluster.readLog(host, dataDirectory, deadline);
-        return read instanceof LogRead.Read(var end, var database)
-                ? new LogRead.Read(end, database.map(stored -> stored.reproducible(logsAreWhole)))
+        return read instanceof WalResult.Read(var end, var database)
+                ? new WalResult.Read(end, database.map(stored -> stored.reproducible(logsAreWhole)))
                 : read;
     }
 
     @Override
-    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
         meddle(beforeReading);
         return cluster.readLogInUse(host, dataDirectory, deadline);
     }

@@ -20,14 +20,14 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Outbox.OutboxEntry;
-import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.Store;
-import dev.quorate.core.port.Witness;
+import dev.quorate.core.port.store.CheckpointRecipients;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.Outgoing;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -146,7 +146,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
                 new Account("unix", "bob"), new Person("bob", ON_CALL),
                 new Account("unix", "carol"), new Person("carol", ON_CALL),
                 new Account("unix", "dave"), new Person("dave", Set.of())));
-        private Witness witness = Witness.NOBODY;
+        private CheckpointRecipients recipients = CheckpointRecipients.NOBODY;
         private RateLimit rateLimit = RateLimit.standard();
         private WatchSettings watch = WatchSettings.OFF;
         private Paging paging = Paging.OFF;
@@ -181,8 +181,8 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
             return this;
         }
 
-        public Builder witness(Witness witness) {
-            this.witness = witness;
+        public Builder witness(CheckpointRecipients recipients) {
+            this.recipients = recipients;
             return this;
         }
 
@@ -219,7 +219,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
         /// Returns an engine that has no chats yet, and has not recovered.
         public Engine build() {
             return new Engine(
-                    new EngineParts(clusters, runbooks, policy, people, store, witness, clock, rateLimit),
+                    new EngineParts(clusters, runbooks, policy, people, store, recipients, clock, rateLimit),
                     watch,
                     paging);
         }
@@ -284,12 +284,12 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
     public Place says(String room, String who, String text) {
         var place = newThread(room);
         var kind = place.chat().equals("console") ? "unix" : place.chat();
-        engine().handle(new Incoming(Account.of(kind, who), place, text));
+        engine().handle(new IncomingMessage(Account.of(kind, who), place, text));
         return place;
     }
 
     public void says(Account account, String text) {
-        engine().handle(new Incoming(account, newThread(room()), text));
+        engine().handle(new IncomingMessage(account, newThread(room()), text));
     }
 
     public Place newThread(String room) {

@@ -60,7 +60,7 @@ final class FakePager implements Pager, DeadMansSwitch {
     }
 
     @Override
-    public void feed() {
+    public void sendHeartbeat() {
         heartbeats++;
     }
 }

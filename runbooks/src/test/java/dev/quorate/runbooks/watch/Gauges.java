@@ -8,11 +8,11 @@ import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.util.HashMap;
@@ -62,11 +62,11 @@ final class Gauges implements ForwardingEtcd {
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
         onCloserLook.run();
-        return glance(endpoint, deadline);
+        return poll(endpoint, deadline);
     }
 
     @Override
-    public EndpointView glance(Url endpoint, Duration deadline) {
+    public EndpointView poll(Url endpoint, Duration deadline) {
         var view = cluster.observe(endpoint, deadline);
         if (denies && view instanceof EndpointView.Answered) {
             return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "wrong password");
@@ -102,8 +102,8 @@ final class Gauges implements ForwardingEtcd {
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        var real = cluster.vitals(endpoint, parts, deadline);
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        var real = cluster.readVitals(endpoint, parts, deadline);
         if (cutOff || real.samples().isEmpty()) {
             return cutOff ? Vitals.NONE : real;
         }
@@ -132,7 +132,7 @@ final class Gauges implements ForwardingEtcd {
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return changes.call(call, via, deadline);
     }
 

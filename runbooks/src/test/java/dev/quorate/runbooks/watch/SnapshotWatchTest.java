@@ -13,8 +13,8 @@ import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Planner;
-import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -189,7 +189,7 @@ final class SnapshotWatchTest {
                         people,
                         clock),
                 new Quiets(notebook, clock),
-                new IncidentRecorder(IncidentJournal.NONE, _ -> List.of(), clock),
+                new IncidentRecorder(IncidentRecord.NONE, _ -> List.of(), clock),
                 Paging.OFF);
     }
 }

@@ -8,10 +8,10 @@ import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
-import dev.quorate.core.port.Spool;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -81,7 +81,7 @@ final class WatchingBot implements AutoCloseable {
                         disk,
                         disk,
                         Disk.ENDLESS,
-                        Spool.NONE,
+                        HostOutputSpool.NONE,
                         journal.store().sightings(),
                         disk))
                 .rule(RehearsalBot.approvals(1))
@@ -137,11 +137,11 @@ final class WatchingBot implements AutoCloseable {
     /// Says it in a thread, without a mention. Returns once it is dealt with.
     void overhears(String who, String text) {
         var place = bot.newThread(RehearsalBot.CONSOLE_ROOM);
-        var incoming = new Incoming(
+        var incoming = new IncomingMessage(
                 new People.Account("unix", who),
                 place,
                 text,
-                Incoming.Manner.OVERHEARD,
+                IncomingMessage.Addressing.OVERHEARD,
                 Optional.of("msg/" + place.thread()));
         var before = disk.writes();
         bot.engine().handle(incoming);

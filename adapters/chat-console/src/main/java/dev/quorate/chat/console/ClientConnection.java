@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import dev.quorate.core.command.PasswordMasker;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
@@ -139,7 +139,7 @@ final class ClientConnection {
         sendQueue.put(server.acknowledgement(place.thread()));
         at.room().relay(sendQueue, server.said(place, who(at), PasswordMasker.mask(text)));
         try {
-            handler.handle(new Incoming(account(at), place, text));
+            handler.handle(new IncomingMessage(account(at), place, text));
         } catch (RuntimeException e) {
             LOG.error("a line of {} was not taken", who(at), e);
             sendQueue.put(server.broken(place));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
@@ -43,8 +43,8 @@ final class ConsoleChatTest {
             rawClient.send("{\"say\":\"health\"}");
             var thread = rawClient.next().path("heard").asText();
             assertThat(fixture.nextReceived())
-                    .isEqualTo(
-                            new Incoming(new People.Account("unix", ME), new Place("console:ops", thread), "health"));
+                    .isEqualTo(new IncomingMessage(
+                            new People.Account("unix", ME), new Place("console:ops", thread), "health"));
         }
     }
 

@@ -3,7 +3,7 @@ package dev.quorate.chat.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
@@ -197,7 +197,7 @@ final class ConsoleClientTest {
                 02:11:40 UTC Say `health`.
 
                 """);
-            assertThat(fixture.heard).extracting(Incoming::text).containsExactly("members", "health", "help");
+            assertThat(fixture.heard).extracting(IncomingMessage::text).containsExactly("members", "health", "help");
         }
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// A bot behind a socket, with a scripted engine. `on` sets the answer to a line, posted in the same place.
 final class ConsoleFixture implements AutoCloseable, MessageHandler {
     final ConsoleChat chat;
-    final BlockingQueue<Incoming> heard = new LinkedBlockingQueue<>();
+    final BlockingQueue<IncomingMessage> heard = new LinkedBlockingQueue<>();
     private final Path socket;
     private final Map<String, BiConsumer<ConsoleChat, Place>> answers = new ConcurrentHashMap<>();
 
@@ -59,12 +59,12 @@ final class ConsoleFixture implements AutoCloseable, MessageHandler {
 
     /// Answers first, so every message in `heard` has already been answered.
     @Override
-    public void handle(Incoming incoming) {
+    public void handle(IncomingMessage incoming) {
         answers.getOrDefault(incoming.text(), (_, _) -> {}).accept(chat, incoming.place());
         heard.add(incoming);
     }
 
-    Incoming nextReceived() {
+    IncomingMessage nextReceived() {
         return Await.next("something heard", heard);
     }
 

@@ -3,7 +3,7 @@ package dev.quorate.chat.mattermost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.chat.TypedText;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import java.util.List;
@@ -28,17 +28,18 @@ record Posts(MessageHandler handler, MessageIndex index) {
         var mention = Pattern.compile(
                         "(?i)(?<!\\S)@" + Pattern.quote(self.path("username").asText()) + "(?![\\w.-])")
                 .matcher(TypedText.normalize(post.path("message").asText()));
-        var manner = data.path("channel_type").asText().equals("D")
-                ? Incoming.Manner.PRIVATE
-                : mention.find() ? Incoming.Manner.ADDRESSED : Incoming.Manner.OVERHEARD;
+        var addressing = data.path("channel_type").asText().equals("D")
+                ? IncomingMessage.Addressing.PRIVATE
+                : mention.find() ? IncomingMessage.Addressing.ADDRESSED : IncomingMessage.Addressing.OVERHEARD;
         var id = post.path("id").asText();
 
-        if (manner != Incoming.Manner.OVERHEARD || (!root.isEmpty() && index.isOurThread(channel, root))) {
-            handler.handle(new Incoming(
+        if (addressing != IncomingMessage.Addressing.OVERHEARD
+                || (!root.isEmpty() && index.isOurThread(channel, root))) {
+            handler.handle(new IncomingMessage(
                     new People.Account(MattermostDialect.CHAT, user),
                     MattermostDialect.place(channel, user, id, root),
                     TypedText.unquote(mention.replaceFirst("").strip()),
-                    manner,
+                    addressing,
                     Optional.of("msg/" + id)));
         }
     }

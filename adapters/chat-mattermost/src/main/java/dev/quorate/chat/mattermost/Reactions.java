@@ -2,7 +2,7 @@ package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import java.util.Optional;
@@ -42,7 +42,7 @@ record Reactions(Rest rest, MessageHandler handler) {
                 && rest.get("posts/" + id) instanceof Result.Done<JsonNode>(var post)
                 && post.path("user_id").equals(self.path("id"))
                 && post.path("props").has(COMMAND)) {
-            handler.handle(new Incoming(
+            handler.handle(new IncomingMessage(
                     new People.Account(MattermostDialect.CHAT, user),
                     MattermostDialect.place(
                             post.path("channel_id").asText(),
@@ -50,7 +50,7 @@ record Reactions(Rest rest, MessageHandler handler) {
                             id,
                             post.path("root_id").asText()),
                     post.path("props").path(COMMAND).asText(),
-                    Incoming.Manner.ADDRESSED,
+                    IncomingMessage.Addressing.ADDRESSED,
                     Optional.of("click/" + id + "/" + user + "/"
                             + reaction.path("create_at").asLong())));
         }

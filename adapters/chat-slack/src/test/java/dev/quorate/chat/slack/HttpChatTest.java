@@ -9,8 +9,8 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -69,7 +69,7 @@ final class HttpChatTest {
         }
     }
 
-    private static Outgoing answer(Incoming said) {
+    private static Outgoing answer(IncomingMessage said) {
         return new Outgoing(said.place(), new Notice.Answered("heard " + said.text(), Notice.Audience.ASKER));
     }
 

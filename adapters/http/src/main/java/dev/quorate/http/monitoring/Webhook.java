@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.watch.Alert;
 import dev.quorate.http.Call;
 import dev.quorate.http.Reply;
@@ -81,7 +81,7 @@ final class Webhook {
         if (leader.isEmpty()) {
             return reply(Outcome.UNAVAILABLE, "I do not lead now. Send it again, or to the bot that is ready.");
         }
-        if (!rate.tryTake(clock.steady().now()) || !getsTurn()) {
+        if (!rate.tryTake(clock.monotonic().now()) || !getsTurn()) {
             return reply(Outcome.LIMITED, "Too many deliveries. Send it again.").with("Retry-After", "1");
         }
         try {
@@ -121,7 +121,7 @@ final class Webhook {
                     Outcome.ACCEPTED,
                     "Alerts taken: " + taken.known() + ". Alerts that fit none of my clusters: " + taken.strangers()
                             + ".");
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.warn("alerts were not stored, and their sender is asked to repeat them: {}", e.getMessage());
             return reply(Outcome.UNAVAILABLE, "My store failed. Send it again.");
         }

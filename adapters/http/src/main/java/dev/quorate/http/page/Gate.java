@@ -1,8 +1,8 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.port.Entrance;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.SignInLinks;
 import dev.quorate.http.Call;
 import dev.quorate.http.Reply;
 import java.net.URI;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Authenticates requests, and turns a sign-in link into a session.
-final class Gate implements Entrance {
+final class Gate implements SignInLinks {
 
     static final String LOGIN = "/login";
     static final String TICKET = "ticket";
@@ -43,8 +43,8 @@ final class Gate implements Entrance {
     }
 
     @Override
-    public String link(People.Account account, String room) {
-        var person = settings.people().whois(account).orElseThrow().name();
+    public String createLink(People.Account account, String room) {
+        var person = settings.people().findByAccount(account).orElseThrow().name();
         return settings.address().base() + LOGIN + "?" + TICKET + "="
                 + sessions.ticket(person, new Sessions.Grant(account, room));
     }
@@ -97,7 +97,7 @@ final class Gate implements Entrance {
     /// Lets the next sign-in lead to the page that was asked for, such as a card's run.
     Reply remembering(Call call, Reply refusal) {
         return OWN_PAGE.matcher(call.path()).matches()
-                ? withCookie(refusal, wishCookie, call.path(), Entrance.VALID)
+                ? withCookie(refusal, wishCookie, call.path(), SignInLinks.VALID)
                 : refusal;
     }
 

@@ -30,7 +30,7 @@ public record ProxyLogin(
     }
 
     Optional<Person> person(String login, People people) {
-        return Optional.ofNullable(logins.isEmpty() ? login : logins.get(login)).flatMap(people::named);
+        return Optional.ofNullable(logins.isEmpty() ? login : logins.get(login)).flatMap(people::findByName);
     }
 
     Set<String> roomsOf(Person person) {

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
@@ -60,20 +60,20 @@ final class RunIndex {
     /// - `unreadable`: whether a run was left out because it is damaged, or from a newer version
     record Found(List<Run> runs, int left, boolean unreadable) {}
 
-    private final Journal journal;
+    private final AuditRecord auditRecord;
     private final Veil veil;
     private final Clock clock;
     private final Map<RunId, Run> over = new ConcurrentHashMap<>();
 
-    RunIndex(Journal journal, Veil veil, Clock clock) {
-        this.journal = journal;
+    RunIndex(AuditRecord auditRecord, Veil veil, Clock clock) {
+        this.auditRecord = auditRecord;
         this.veil = veil;
         this.clock = clock;
     }
 
     /// The newest first.
     List<RunId> ids(Optional<ClusterName> cluster) {
-        return cluster.map(journal::runs).orElseGet(journal::runs);
+        return cluster.map(auditRecord::runs).orElseGet(auditRecord::runs);
     }
 
     /// Goes through `ids` until it has `most` runs that are wanted, or the time is over.
@@ -101,12 +101,12 @@ final class RunIndex {
             return Optional.of(known);
         }
         try {
-            var run = Optional.of(journal.entries(id))
+            var run = Optional.of(auditRecord.entries(id))
                     .filter(entries -> !entries.isEmpty())
                     .map(this::line);
             run.filter(read -> read.state().over() && over.size() < MOST_KEPT).ifPresent(read -> over.put(id, read));
             return run;
-        } catch (Journal.JournalException _) {
+        } catch (AuditRecord.StoreException _) {
             return Optional.empty();
         }
     }

@@ -3,9 +3,9 @@ package dev.quorate.http.page;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Entrance;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.SignInLinks;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,7 +52,7 @@ public final class Sessions {
     /// Returns the secret of a new link.
     synchronized String ticket(String person, Grant grant) {
         var now = clock.now();
-        return keep(tickets, new Pass(person, Set.of(grant), now.plus(Entrance.VALID), now));
+        return keep(tickets, new Pass(person, Set.of(grant), now.plus(SignInLinks.VALID), now));
     }
 
     /// Does not use the ticket up.
@@ -98,7 +98,7 @@ public final class Sessions {
         for (var passes : List.of(tickets, sessions)) {
             passes.values()
                     .removeIf(pass -> !pass.grants().stream()
-                            .allMatch(grant -> people.whois(grant.account())
+                            .allMatch(grant -> people.findByAccount(grant.account())
                                     .map(Person::name)
                                     .equals(Optional.of(pass.person()))));
         }

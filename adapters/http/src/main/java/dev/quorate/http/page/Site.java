@@ -4,10 +4,10 @@ import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.FormData;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Entrance;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.SignInLinks;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
@@ -52,7 +52,7 @@ public final class Site {
     }
 
     /// What the pages are made from.
-    public record Sources(Board board, Journal journal, RunTexts texts, Redaction redaction, Clock clock) {}
+    public record Sources(Board board, AuditRecord journal, RunTexts texts, Redaction redaction, Clock clock) {}
 
     /// A page that only says something.
     record Message(String title, List<Words> lines) {}
@@ -79,7 +79,7 @@ public final class Site {
         index = new RunIndex(sources.journal(), veil, sources.clock());
     }
 
-    public Entrance entrance() {
+    public SignInLinks entrance() {
         return gate;
     }
 
@@ -128,7 +128,7 @@ public final class Site {
                     places.release();
                 }
             }
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.warn("a page could not read the record: {}", e.getMessage());
             return retrying(
                     templates,
@@ -178,7 +178,7 @@ public final class Site {
         return message(
                 403,
                 "This link does not work any more",
-                "A link works once, within " + Entrance.VALID.toMinutes() + " minutes.",
+                "A link works once, within " + SignInLinks.VALID.toMinutes() + " minutes.",
                 "For a new one, say `page` in your cluster's room.");
     }
 

@@ -24,7 +24,7 @@ public record HeartbeatUrl(WebClient client, Secret url, Duration interval) impl
     }
 
     @Override
-    public void feed() throws IOException, InterruptedException {
+    public void sendHeartbeat() throws IOException, InterruptedException {
         var _ = client.send(current(), HttpRequest.Builder::GET);
     }
 

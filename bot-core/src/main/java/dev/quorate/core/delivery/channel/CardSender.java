@@ -6,7 +6,7 @@ import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;

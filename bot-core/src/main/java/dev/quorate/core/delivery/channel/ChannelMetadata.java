@@ -4,7 +4,7 @@ import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatDialect.CommandOrigin;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.util.HashMap;

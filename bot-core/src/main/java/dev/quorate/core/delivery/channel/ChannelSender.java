@@ -2,7 +2,7 @@ package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.RunId;
 import java.time.Duration;
 import java.time.Instant;

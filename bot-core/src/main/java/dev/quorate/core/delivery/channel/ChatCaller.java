@@ -48,7 +48,7 @@ public final class ChatCaller<M> {
         api = new LeaderOnlyClient<>(context.api(), context.outbox()::isLeader);
         dialect = context.dialect();
         clock = context.clock();
-        steady = clock.steady();
+        steady = clock.monotonic();
         limits = context.limits();
         this.channel = channel;
         posts = dialect.limits().posts().newLimiter();

@@ -6,9 +6,9 @@ import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Outbox;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.Outbox;
 import java.util.List;
 import java.util.function.Function;
 
@@ -16,8 +16,8 @@ import java.util.function.Function;
 public record DeliveryContext<M>(
         ChatClient<M> api,
         Outbox outbox,
-        Journal journal,
-        Spool spool,
+        AuditRecord journal,
+        HostOutputSpool spool,
         ChatRenderer<M> rendering,
         Function<Request, List<String>> approvers,
         Clock clock,

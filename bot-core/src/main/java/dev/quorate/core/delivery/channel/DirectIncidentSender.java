@@ -1,8 +1,8 @@
 package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.Place;
 import java.time.Instant;
 import java.util.HashMap;
@@ -62,7 +62,7 @@ public final class DirectIncidentSender<M> implements IncidentSender.MessageIds 
             return Optional.ofNullable(posted.get(id))
                     .or(() -> stored.findIncidentMessage(id))
                     .filter(message -> !message.isEmpty());
-        } catch (Journal.JournalException _) {
+        } catch (AuditRecord.StoreException _) {
             return Optional.empty();
         }
     }
@@ -72,7 +72,7 @@ public final class DirectIncidentSender<M> implements IncidentSender.MessageIds 
         posted.putAll(messages);
         try {
             stored.markIncidentsShown(List.of(), posted);
-        } catch (Journal.JournalException e) {
+        } catch (AuditRecord.StoreException e) {
             LOG.debug("the next bot will not know this message", e);
         }
     }

@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

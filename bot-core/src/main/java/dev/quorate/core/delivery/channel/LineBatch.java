@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.delivery.chat.MessageKey;
-import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

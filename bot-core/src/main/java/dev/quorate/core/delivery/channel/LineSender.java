@@ -10,7 +10,7 @@ import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.quorate.core.delivery.channel;
 import dev.quorate.core.delivery.chat.ConcatenatedBody;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.Slice;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ final class LogFileContent {
     /// For the sentences that say what is missing, and for the rest of a line.
     private static final int MARGIN = 64 * 1024;
 
-    private final Spool spool;
+    private final HostOutputSpool spool;
     private final List<Slice> slices = new ArrayList<>();
     private FileBody body;
 
@@ -37,7 +37,7 @@ final class LogFileContent {
     }
 
     /// - `remaining`: the longest file that the chat takes
-    LogFileContent(List<Piece> pieces, Spool spool, String chat, long remaining) {
+    LogFileContent(List<Piece> pieces, HostOutputSpool spool, String chat, long remaining) {
         this.spool = spool;
         var parts = new ArrayList<FileBody>();
         pieces.forEach(piece -> add(piece, parts));
@@ -109,7 +109,7 @@ final class LogFileContent {
         }
     }
 
-    private record SpooledBody(Spool spool, Slice slice) implements FileBody {
+    private record SpooledBody(HostOutputSpool spool, Slice slice) implements FileBody {
         @Override
         public long length() {
             return slice.length();

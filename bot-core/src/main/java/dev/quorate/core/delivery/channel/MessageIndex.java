@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.RunId;
 import java.time.Duration;
 import java.util.Optional;

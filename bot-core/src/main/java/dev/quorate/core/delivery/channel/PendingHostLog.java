@@ -4,7 +4,7 @@ import dev.quorate.core.delivery.channel.LogFileContent.Piece;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;

@@ -6,7 +6,7 @@ import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.picture.PngImage;
 import dev.quorate.core.picture.QuorumPicture;
-import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -26,7 +26,7 @@ public final class PictureSender<M> {
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
-    private final Journal journal;
+    private final AuditRecord auditRecord;
     private final String chat;
     private final Deque<RunId> owed = new ArrayDeque<>();
     /// The next picture to post. It is cached while it waits for its turn, because drawing is expensive.
@@ -37,7 +37,7 @@ public final class PictureSender<M> {
     PictureSender(ChatCaller<M> chatCaller, ChannelMetadata channelMetadata, DeliveryContext<M> context) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
-        journal = context.journal();
+        auditRecord = context.journal();
         chat = context.dialect().name();
     }
 
@@ -64,7 +64,7 @@ public final class PictureSender<M> {
             return NextTurn.NEVER;
         }
         var run = owed.getFirst();
-        drawn = drawn.or(() -> draw(run, journal.entries(run)));
+        drawn = drawn.or(() -> draw(run, auditRecord.entries(run)));
         return drawn.map(there -> uploadPicture(run, there.picture(), there.ended()))
                 .orElseGet(() -> markSettled(run, "none"));
     }

@@ -1,6 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.RunId;
 import java.util.List;
 import java.util.Map;

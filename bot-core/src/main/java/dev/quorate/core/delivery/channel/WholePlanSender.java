@@ -10,7 +10,7 @@ import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;

@@ -9,9 +9,9 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -33,8 +33,8 @@ public record AliasingEtcdPort(EtcdPort etcd, HostNames names) implements EtcdPo
     }
 
     @Override
-    public EndpointView glance(Url endpoint, Duration deadline) {
-        return withEndpoint(endpoint, etcd.glance(names.urlToDial(endpoint), deadline));
+    public EndpointView poll(Url endpoint, Duration deadline) {
+        return withEndpoint(endpoint, etcd.poll(names.urlToDial(endpoint), deadline));
     }
 
     @Override
@@ -48,32 +48,32 @@ public record AliasingEtcdPort(EtcdPort etcd, HostNames names) implements EtcdPo
     }
 
     @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return etcd.has(change, names.urlToDial(endpoint), deadline);
+    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
+        return etcd.hasChange(change, names.urlToDial(endpoint), deadline);
     }
 
     @Override
-    public StoredMembers members(Url endpoint, Duration deadline) {
-        return etcd.members(names.urlToDial(endpoint), deadline);
+    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
+        return etcd.readStoredMembers(names.urlToDial(endpoint), deadline);
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
-        return etcd.mayAdminister(names.urlToDial(endpoint), deadline);
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
+        return etcd.probeAdminRights(names.urlToDial(endpoint), deadline);
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return etcd.vitals(names.urlToDial(endpoint), parts, deadline);
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return etcd.readVitals(names.urlToDial(endpoint), parts, deadline);
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return etcd.call(call, names.urlToDial(via), deadline);
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return etcd.save(call, names.urlToDial(via), still, transfer);
     }
 

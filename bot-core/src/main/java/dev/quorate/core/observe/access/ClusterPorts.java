@@ -1,9 +1,9 @@
 package dev.quorate.core.observe.access;
 
+import dev.quorate.core.port.DnsResolver;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Resolver;
 import java.util.Optional;
 
 /// One cluster with the ports that read and change it. Whoever only reads takes it as a [ClusterReader].
@@ -19,7 +19,7 @@ public record ClusterPorts(HostNames names, EtcdPort etcd, HostPort hosts, Recen
     }
 
     /// For a configured cluster, whose ports dial the configured names.
-    public static ClusterPorts of(Inventory configured, EtcdPort etcd, HostPort hosts, Resolver resolver) {
+    public static ClusterPorts of(Inventory configured, EtcdPort etcd, HostPort hosts, DnsResolver resolver) {
         var names = new HostNames(configured, hosts, Optional.of(resolver));
         return new ClusterPorts(names, new AliasingEtcdPort(etcd, names), hosts);
     }

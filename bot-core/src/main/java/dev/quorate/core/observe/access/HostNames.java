@@ -5,9 +5,9 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.DnsResolver;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.Resolver;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ public final class HostNames {
 
     private final Inventory configured;
     private final HostReader hosts;
-    private final Optional<Resolver> resolver;
+    private final Optional<DnsResolver> resolver;
     /// The plan of each thread that executes a run. One may begin before the other has quite ended.
     private final Map<Thread, Fingerprint> planned = new ConcurrentHashMap<>();
 
@@ -42,7 +42,7 @@ public final class HostNames {
             Map<Address, Address> names, Inventory inventory, Map<Url, Url> endpoints, Map<Address, Address> logins) {}
 
     /// Without a resolver, the configured names are taken for those of the members.
-    HostNames(Inventory configured, HostReader hosts, Optional<Resolver> resolver) {
+    HostNames(Inventory configured, HostReader hosts, Optional<DnsResolver> resolver) {
         this.configured = configured;
         this.hosts = hosts;
         this.resolver = resolver;
@@ -125,7 +125,7 @@ public final class HostNames {
     }
 
     public DnsAnswers resolve(Collection<Address> names) throws InterruptedException {
-        return new DnsAnswers(resolver.orElse(Resolver.NONE).resolve(names, RESOLVING));
+        return new DnsAnswers(resolver.orElse(DnsResolver.NONE).resolve(names, RESOLVING));
     }
 
     private Optional<Address> findHost(NameTable now, Predicate<Address> fits) {
@@ -142,7 +142,7 @@ public final class HostNames {
 
     private synchronized boolean replaceTable(NameTable old, NameTable next) {
         if (table.equals(old)) {
-            next.logins().forEach(hosts::reachAs);
+            next.logins().forEach(hosts::addAlias);
             table = next;
         }
         return true;

@@ -34,19 +34,19 @@ public record StallAwareDeadline(Clock clock) {
         for (var allowed = deadline; ; ) {
             var within = allowed;
             var before = clock.elapsed();
-            var timed = clock.timed(() -> read.apply(within));
+            var measured = clock.timed(() -> read.apply(within));
             var took = clock.elapsed().minus(before);
-            var own = took.minus(timed.lost());
-            var wasLate = timed.lost().compareTo(own) > 0 && own.compareTo(deadline) < 0;
-            if (!wasLate || !hasTimedOut(took, within) || !failed.test(timed.result())) {
-                return timed.result();
+            var own = took.minus(measured.lost());
+            var wasLate = measured.lost().compareTo(own) > 0 && own.compareTo(deadline) < 0;
+            if (!wasLate || !hasTimedOut(took, within) || !failed.test(measured.result())) {
+                return measured.result();
             }
-            lost = lost.plus(timed.lost());
+            lost = lost.plus(measured.lost());
             var waited = clock.elapsed().minus(begun);
             var left = deadline.plus(LIMIT).minus(waited);
             if (left.compareTo(deadline) <= 0) {
                 return excused.apply(
-                        timed.result(),
+                        measured.result(),
                         "I was too slow to tell, as I waited for a CPU during " + Amounts.duration(lost) + " of "
                                 + Amounts.duration(waited));
             }

@@ -6,11 +6,11 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcdReader;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Function;
@@ -24,8 +24,8 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
     }
 
     @Override
-    public EndpointView glance(Url endpoint, Duration deadline) {
-        return readView(deadline, within -> etcd.glance(endpoint, within));
+    public EndpointView poll(Url endpoint, Duration deadline) {
+        return readView(deadline, within -> etcd.poll(endpoint, within));
     }
 
     private EndpointView readView(Duration deadline, Function<Duration, EndpointView> observe) {
@@ -49,11 +49,11 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
     }
 
     @Override
-    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         return new StallAwareDeadline(clock)
                 .read(
                         deadline,
-                        within -> etcd.vitals(endpoint, parts, within),
+                        within -> etcd.readVitals(endpoint, parts, within),
                         read -> !parts.contains(Vitals.Part.USAGE)
                                 && parts.stream().anyMatch(part -> lacksPart(read, part)));
     }
@@ -70,18 +70,21 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
     }
 
     @Override
-    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         return new StallAwareDeadline(clock)
-                .read(deadline, within -> etcd.mayAdminister(endpoint, within), Probe.Result.Untried.class::isInstance);
+                .read(
+                        deadline,
+                        within -> etcd.probeAdminRights(endpoint, within),
+                        Probe.Result.Untried.class::isInstance);
     }
 
     @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return etcd.call(call, via, deadline);
     }
 
     @Override
-    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return etcd.save(call, via, still, transfer);
     }
 }

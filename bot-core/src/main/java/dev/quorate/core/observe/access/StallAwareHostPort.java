@@ -7,11 +7,11 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.ForwardingHostReader;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,22 +39,23 @@ public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPor
     }
 
     @Override
-    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
-        return new StallAwareDeadline(clock).read(deadline, within -> hosts.examine(host, within), Optional::isEmpty);
+    public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
+        return new StallAwareDeadline(clock)
+                .read(deadline, within -> hosts.readDiagnostics(host, within), Optional::isEmpty);
     }
 
     @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
         return readWithDeadline(deadline, within -> hosts.readLog(host, dataDirectory, within));
     }
 
     @Override
-    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return readWithDeadline(deadline, within -> hosts.readLogInUse(host, dataDirectory, within));
     }
 
-    private LogRead readWithDeadline(Duration deadline, Function<Duration, LogRead> read) {
-        return new StallAwareDeadline(clock).read(deadline, read, LogRead.NotRead.class::isInstance);
+    private WalResult readWithDeadline(Duration deadline, Function<Duration, WalResult> read) {
+        return new StallAwareDeadline(clock).read(deadline, read, WalResult.NotRead.class::isInstance);
     }
 
     @Override
@@ -67,12 +68,12 @@ public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPor
     }
 
     @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome act(Action.OnHost action, Duration deadline) {
         return hosts.act(action, deadline);
     }
 
     @Override
-    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return hosts.actAndLook(action, focus, deadline);
+    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return hosts.actAndObserve(action, focus, deadline);
     }
 }

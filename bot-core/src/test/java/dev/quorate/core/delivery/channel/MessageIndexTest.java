@@ -8,7 +8,7 @@ import dev.quorate.core.delivery.Story;
 import dev.quorate.core.delivery.VirtualDispatcher;
 import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunState;

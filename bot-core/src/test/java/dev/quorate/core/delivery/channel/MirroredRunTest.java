@@ -53,8 +53,8 @@ final class MirroredRunTest {
     @Test
     void its_picture_that_was_owed_at_a_restart_comes_to_the_channel_where_it_is_shown() {
         proposed();
-        post.journal.append(story.run(), 1, Samples.AT, new RunEvent.Permitted(List.of("bob")));
-        post.journal.append(story.run(), 2, Samples.AT.plusSeconds(9), new RunEvent.Closed(RunState.DONE, "done"));
+        post.auditRecord.append(story.run(), 1, Samples.AT, new RunEvent.Permitted(List.of("bob")));
+        post.auditRecord.append(story.run(), 2, Samples.AT.plusSeconds(9), new RunEvent.Closed(RunState.DONE, "done"));
         post.outbox.markDelivered(
                 "chat", List.of(), Map.of(PictureSender.metadataKey(story.run()), PictureSender.OWED));
         post.approvers(_ -> List.of());
@@ -66,7 +66,8 @@ final class MirroredRunTest {
     }
 
     private void proposed() {
-        post.journal.append(story.run(), 0, Samples.AT, new RunEvent.Proposed(Samples.request(), ASKED, List.of(HERE)));
+        post.auditRecord.append(
+                story.run(), 0, Samples.AT, new RunEvent.Proposed(Samples.request(), ASKED, List.of(HERE)));
     }
 
     private List<String> texts() {

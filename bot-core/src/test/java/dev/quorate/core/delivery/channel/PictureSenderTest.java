@@ -8,8 +8,8 @@ import dev.quorate.core.delivery.Samples;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.delivery.Story;
 import dev.quorate.core.delivery.VirtualDispatcher;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Store;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
@@ -36,7 +36,7 @@ final class PictureSenderTest {
     void a_picture_that_the_chat_puts_off_is_looked_for_there_once() {
         var post = new VirtualDispatcher();
         var story = Story.of(post, 1);
-        record(post.journal, story);
+        record(post.auditRecord, story);
         var looks = new int[1];
         var uploads = new int[1];
         post.chat.script(method -> {
@@ -84,7 +84,7 @@ final class PictureSenderTest {
 
     private static void quickRun(VirtualDispatcher post) {
         var story = Story.of(post, 1);
-        record(post.journal, story);
+        record(post.auditRecord, story);
         story.card(0, RunState.RUNNING, "c0");
         story.heard(1_000, 1, "journal 1");
         story.changed(1_000, RunState.DONE, "line done");
@@ -114,7 +114,7 @@ final class PictureSenderTest {
         return journal.reads;
     }
 
-    private static void record(Journal journal, Story story) {
+    private static void record(AuditRecord auditRecord, Story story) {
         var request = Samples.request();
         var yes = new Vote.Yes(
                 "bob", "chat:U000000BOB", request.plan().digest(), Samples.AT, Optional.empty(), Optional.empty());
@@ -124,42 +124,42 @@ final class PictureSenderTest {
                 new RunEvent.Permitted(List.of("bob")),
                 new RunEvent.Closed(RunState.FAILED, "given up"));
         for (var after = 0; after < events.size(); after++) {
-            journal.append(story.run(), after, Samples.AT, events.get(after), _ -> List.of());
+            auditRecord.append(story.run(), after, Samples.AT, events.get(after), _ -> List.of());
         }
     }
 
-    private static final class CountingJournal implements Journal {
-        private final Journal journal;
+    private static final class CountingJournal implements AuditRecord {
+        private final AuditRecord auditRecord;
         private int reads;
 
-        CountingJournal(Journal journal) {
-            this.journal = journal;
+        CountingJournal(AuditRecord auditRecord) {
+            this.auditRecord = auditRecord;
         }
 
         @Override
-        public Entry append(RunId run, long after, Instant at, RunEvent event, Notices entries) {
-            return journal.append(run, after, at, event, entries);
+        public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory entries) {
+            return auditRecord.append(run, after, at, event, entries);
         }
 
         @Override
         public List<Entry> entries(RunId run) {
             reads++;
-            return journal.entries(run);
+            return auditRecord.entries(run);
         }
 
         @Override
         public List<RunId> runs() {
-            return journal.runs();
+            return auditRecord.runs();
         }
 
         @Override
         public List<RunId> runs(ClusterName cluster) {
-            return journal.runs(cluster);
+            return auditRecord.runs(cluster);
         }
 
         @Override
         public List<RunId> openRuns() {
-            return journal.openRuns();
+            return auditRecord.openRuns();
         }
     }
 }

@@ -81,7 +81,7 @@ final class StallAwareDeadlineTest {
     void the_wait_ends_at_the_limit() {
         machine.holdsUp(FOR_EVER, 1);
 
-        assertThat(silence(clusterPorts.etcd().glance(first, ofSeconds(5)))).isEqualTo(EndpointView.Silence.BOT_LATE);
+        assertThat(silence(clusterPorts.etcd().poll(first, ofSeconds(5)))).isEqualTo(EndpointView.Silence.BOT_LATE);
         assertThat(machine.deadlines(1)).containsExactly(ofSeconds(5), ofSeconds(20), ofSeconds(20));
     }
 

@@ -29,7 +29,7 @@ public final class Breaker implements Interceptor {
     private Optional<Instant> open = Optional.empty();
 
     public Breaker(Clock clock) {
-        this.clock = clock.steady();
+        this.clock = clock.monotonic();
     }
 
     /// Returns until when calls are blocked, on the steady clock. Empty if they are allowed.

@@ -47,7 +47,7 @@ final class Buckets {
     private Instant heldUntil = Instant.MIN;
 
     Buckets(Clock clock) {
-        this.clock = clock.steady();
+        this.clock = clock.monotonic();
     }
 
     /// Counts a call if Discord would accept it immediately. Otherwise returns how long it must wait.

@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.api;
 
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
@@ -92,13 +92,14 @@ public record DiscordLocation(String channel, Kind kind, String at, String user)
     }
 
     /// Returns what this user said here, for the engine. `delivery` is the same if the chat delivers it again.
-    public Incoming toIncoming(String text, Incoming.Manner manner, String delivery) {
-        return new Incoming(new People.Account(CHAT, user), place(), text, manner, Optional.of(delivery));
+    public IncomingMessage toIncoming(String text, IncomingMessage.Addressing addressing, String delivery) {
+        return new IncomingMessage(new People.Account(CHAT, user), place(), text, addressing, Optional.of(delivery));
     }
 
     /// Like `toIncoming`, for a slash command or a click, which is always meant for the bot.
-    public Incoming toCommand(String text, String delivery) {
-        return toIncoming(text, isDirect() ? Incoming.Manner.PRIVATE : Incoming.Manner.ADDRESSED, delivery);
+    public IncomingMessage toCommand(String text, String delivery) {
+        return toIncoming(
+                text, isDirect() ? IncomingMessage.Addressing.PRIVATE : IncomingMessage.Addressing.ADDRESSED, delivery);
     }
 
     /// Checks whether this is a conversation between the bot and one person.

@@ -37,7 +37,7 @@ public final class Rest implements AutoCloseable {
     public Rest(String apiUrl, Token token, Network network, Breaker breaker, Clock clock) {
         this.apiUrl = apiUrl;
         this.token = token;
-        this.clock = clock.steady();
+        this.clock = clock.monotonic();
         http = new DiscordHttp(network, breaker);
         buckets = new Buckets(clock);
     }

@@ -27,7 +27,7 @@ final class IdentifyBudget {
     /// `discords` returns how many session starts Discord still allows, or empty if Discord does not report it.
     IdentifyBudget(Supplier<Optional<SessionStarts>> discords, Clock clock) {
         this.discords = discords;
-        this.clock = clock.steady();
+        this.clock = clock.monotonic();
     }
 
     /// Waits until a session may begin, and counts it.

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.core.delivery.InteractionHandler;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Optional;
 import java.util.Set;
@@ -31,8 +31,8 @@ record IncomingMessages(Set<String> guilds, MessageHandler handler) {
         }
         Origin.of(message, guilds)
                 .locate(message.getId(), message.getAuthor().getId())
-                .ifPresent(
-                        location -> manner(message, location).ifPresent(manner -> handle(message, location, manner)));
+                .ifPresent(location ->
+                        manner(message, location).ifPresent(addressing -> handle(message, location, addressing)));
     }
 
     /// The two-person rule needs people, so bots, webhooks and Discord's system messages do not count.
@@ -47,16 +47,16 @@ record IncomingMessages(Set<String> guilds, MessageHandler handler) {
     }
 
     /// Discord shows us a reply to one of our messages, whether or not it is meant for us.
-    private static Optional<Manner> manner(Message message, DiscordLocation location) {
+    private static Optional<Addressing> manner(Message message, DiscordLocation location) {
         if (location.isDirect()) {
-            return Optional.of(Manner.PRIVATE);
+            return Optional.of(Addressing.PRIVATE);
         }
         var self = message.getJDA().getSelfUser();
         if (mentions(message, self.getId()) || ownRole(message).isPresent()) {
-            return Optional.of(Manner.ADDRESSED);
+            return Optional.of(Addressing.ADDRESSED);
         }
         return message.getMentions().isMentioned(self, Message.MentionType.USER)
-                ? Optional.of(Manner.OVERHEARD)
+                ? Optional.of(Addressing.OVERHEARD)
                 : Optional.empty();
     }
 
@@ -96,14 +96,14 @@ record IncomingMessages(Set<String> guilds, MessageHandler handler) {
         return content.contains("<@" + self + ">") || content.contains("<@!" + self + ">");
     }
 
-    private void handle(Message message, DiscordLocation location, Manner manner) {
+    private void handle(Message message, DiscordLocation location, Addressing addressing) {
         var content = message.getContentRaw();
         var said = ownRole(message)
                 .map(role -> content.replace("<@&" + role + ">", " "))
                 .orElse(content);
         var text = IncomingText.typed(said, message.getJDA().getSelfUser().getId());
         try {
-            handler.handle(location.toIncoming(text, manner, "msg/" + message.getId()));
+            handler.handle(location.toIncoming(text, addressing, "msg/" + message.getId()));
         } catch (RuntimeException e) {
             LOG.error("A message of Discord could not be kept", e);
             // The normal path would store the reply first, and Discord does not redeliver a message.

@@ -14,8 +14,8 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.delivery.InteractionHandler;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.layout.ButtonId;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class DiscordListenerTest {
             assertThat(incoming.place())
                     .isEqualTo(DiscordLocation.top(ROOM, message, ALICE).place());
             assertThat(incoming.account().toString()).isEqualTo("discord:" + ALICE);
-            assertThat(incoming.manner()).isEqualTo(Manner.ADDRESSED);
+            assertThat(incoming.manner()).isEqualTo(Addressing.ADDRESSED);
             assertThat(incoming.delivery()).contains("msg/" + message);
         });
         assertNothingForbidden();
@@ -82,7 +82,7 @@ final class DiscordListenerTest {
         alice.writes(ROOM, "<@&" + FakeDiscord.BOT_ROLE + "> <@" + FakeDiscord.BOT_USER + "> health");
         awaitConnected(1);
         assertThat(listener.texts()).containsExactly("health");
-        assertThat(listener.heard().getFirst().manner()).isEqualTo(Manner.ADDRESSED);
+        assertThat(listener.heard().getFirst().manner()).isEqualTo(Addressing.ADDRESSED);
     }
 
     /// Discord hides the text of messages that do not mention the bot itself.
@@ -117,7 +117,7 @@ final class DiscordListenerTest {
         alice.writesDirectly("members");
 
         awaitConnected(1);
-        assertThat(listener.heard().getFirst().manner()).isEqualTo(Manner.PRIVATE);
+        assertThat(listener.heard().getFirst().manner()).isEqualTo(Addressing.PRIVATE);
         assertThat(DiscordLocation.of(listener.heard().getFirst().place())
                         .orElseThrow()
                         .isDirect())
@@ -159,7 +159,7 @@ final class DiscordListenerTest {
         for (var text : listener.texts()) {
             assertThat(Listener.grammar().parse(text)).as(text).isNotInstanceOf(ParsedCommand.NotUnderstood.class);
         }
-        assertThat(listener.heard()).extracting(Incoming::manner).containsOnly(Manner.ADDRESSED);
+        assertThat(listener.heard()).extracting(IncomingMessage::manner).containsOnly(Addressing.ADDRESSED);
         assertNothingForbidden();
     }
 

@@ -18,7 +18,7 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.run.RunId;
 import java.util.HashMap;
@@ -53,7 +53,7 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
                         "recover", Phrase.of("recover cluster from X:MEMBER [lost Y,Z:MEMBERS]"), "after a disaster")));
     }
 
-    private final List<Incoming> heard = new CopyOnWriteArrayList<>();
+    private final List<IncomingMessage> heard = new CopyOnWriteArrayList<>();
     private final Set<Optional<String>> deliveries = ConcurrentHashMap.newKeySet();
     private final List<String> asides = new CopyOnWriteArrayList<>();
     private final Map<String, CardLocation> cards = new HashMap<>();
@@ -90,12 +90,12 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
         cards.put(digest, new CardLocation(channel, message));
     }
 
-    List<Incoming> heard() {
+    List<IncomingMessage> heard() {
         return List.copyOf(heard);
     }
 
     List<String> texts() {
-        return heard.stream().map(Incoming::text).toList();
+        return heard.stream().map(IncomingMessage::text).toList();
     }
 
     List<String> asides() {
@@ -103,7 +103,7 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
     }
 
     @Override
-    public void handle(Incoming incoming) {
+    public void handle(IncomingMessage incoming) {
         effort.run();
         if (deliveries.add(incoming.delivery())) {
             heard.add(incoming);

@@ -8,7 +8,7 @@ import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Objects;
 import java.util.Optional;
@@ -124,7 +124,7 @@ record Clicks(
     }
 
     private void handle(SlackLocation location, String words, String delivery) {
-        handler.handle(location.toIncoming(words, Manner.ADDRESSED, delivery));
+        handler.handle(location.toIncoming(words, Addressing.ADDRESSED, delivery));
     }
 
     private boolean isCurrentCard(Form form) {

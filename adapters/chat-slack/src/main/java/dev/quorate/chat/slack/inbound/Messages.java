@@ -3,7 +3,7 @@ package dev.quorate.chat.slack.inbound;
 import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.core.delivery.channel.MessageIndex;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Optional;
 import java.util.Set;
@@ -37,15 +37,16 @@ record Messages(
         var isOneOfUs = isInternalUser(payload, event);
         if (isOneOfUs && isInternalChannel(payload)) {
             manner(event)
-                    .ifPresent(manner -> said(event).ifPresent(location -> handle(event, location, manner, delivery)));
+                    .ifPresent(addressing ->
+                            said(event).ifPresent(location -> handle(event, location, addressing, delivery)));
         } else if (Field.text(event, "type").equals("app_mention")) {
             said(event).ifPresent(location -> outsiders.reject(location, isOneOfUs));
         }
     }
 
-    private void handle(JsonObject event, SlackLocation location, Manner manner, String delivery) {
+    private void handle(JsonObject event, SlackLocation location, Addressing addressing, String delivery) {
         var text = IncomingText.typed(Field.text(event, "text"), self.user());
-        handler.handle(location.toIncoming(text, manner, delivery));
+        handler.handle(location.toIncoming(text, addressing, delivery));
     }
 
     /// Checks that the event is a new message written by a person.
@@ -75,18 +76,18 @@ record Messages(
     }
 
     /// A mention in a channel arrives twice, as a mention and as a message. Only the mention counts.
-    private Optional<Manner> manner(JsonObject event) {
+    private Optional<Addressing> manner(JsonObject event) {
         if (Field.text(event, "type").equals("app_mention")) {
-            return Optional.of(Manner.ADDRESSED);
+            return Optional.of(Addressing.ADDRESSED);
         }
         var direct = Field.text(event, "channel_type").equals("im");
         if (direct) {
-            return Optional.of(Manner.PRIVATE);
+            return Optional.of(Addressing.PRIVATE);
         }
         var mentions = Field.text(event, "text").contains("<@" + self.user());
         var root = Field.text(event, "thread_ts");
         return !mentions && !root.isEmpty() && messageIndex.isOurThread(Field.text(event, "channel"), root)
-                ? Optional.of(Manner.OVERHEARD)
+                ? Optional.of(Addressing.OVERHEARD)
                 : Optional.empty();
     }
 

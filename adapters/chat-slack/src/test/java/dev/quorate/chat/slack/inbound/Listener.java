@@ -12,7 +12,7 @@ import dev.quorate.chat.slack.cards.Modals;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.run.RunId;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
     static final String DIGEST = "ab12".repeat(16);
     static final String STATED = "cd34".repeat(16);
 
-    private final List<Incoming> heard = new CopyOnWriteArrayList<>();
+    private final List<IncomingMessage> heard = new CopyOnWriteArrayList<>();
     private final List<String> asides = new CopyOnWriteArrayList<>();
     private final List<String> changed = new CopyOnWriteArrayList<>();
     private final Map<String, CardLocation> cards = new HashMap<>();
@@ -78,12 +78,12 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
     /// A channel without the bot.
     static final String ELSEWHERE = "C0ELSEWHERE";
 
-    List<Incoming> heard() {
+    List<IncomingMessage> heard() {
         return List.copyOf(heard);
     }
 
     List<String> texts() {
-        return heard.stream().map(Incoming::text).toList();
+        return heard.stream().map(IncomingMessage::text).toList();
     }
 
     List<String> asides() {
@@ -95,7 +95,7 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
     }
 
     @Override
-    public void handle(Incoming incoming) {
+    public void handle(IncomingMessage incoming) {
         effort.run();
         heard.add(incoming);
     }

@@ -15,8 +15,8 @@ import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.network.Network;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -76,7 +76,7 @@ final class SocketTransportTest {
                             .orElseThrow()
                             .place());
             assertThat(incoming.account().toString()).isEqualTo("slack:" + alice.id());
-            assertThat(incoming.manner()).isEqualTo(Manner.ADDRESSED);
+            assertThat(incoming.manner()).isEqualTo(Addressing.ADDRESSED);
             assertThat(incoming.delivery()).get().asString().startsWith("Ev");
         });
         assertNothingForbidden();
@@ -92,12 +92,12 @@ final class SocketTransportTest {
 
         slack.awaitAcknowledgements();
         assertThat(listener.heard())
-                .extracting(Incoming::text, Incoming::manner)
+                .extracting(IncomingMessage::text, IncomingMessage::manner)
                 .containsExactlyInAnyOrder(
-                        org.assertj.core.groups.Tuple.tuple("deny ab12 because no", Manner.OVERHEARD),
-                        org.assertj.core.groups.Tuple.tuple("health", Manner.ADDRESSED));
+                        org.assertj.core.groups.Tuple.tuple("deny ab12 because no", Addressing.OVERHEARD),
+                        org.assertj.core.groups.Tuple.tuple("health", Addressing.ADDRESSED));
         assertThat(listener.heard())
-                .extracting(Incoming::place)
+                .extracting(IncomingMessage::place)
                 .containsOnly(SlackLocation.thread(ROOM, CARD, alice.id())
                         .orElseThrow()
                         .place());
@@ -112,13 +112,13 @@ final class SocketTransportTest {
 
         slack.awaitAcknowledgements();
         assertThat(listener.heard())
-                .extracting(Incoming::text, Incoming::manner)
+                .extracting(IncomingMessage::text, IncomingMessage::manner)
                 .containsExactlyInAnyOrder(
-                        org.assertj.core.groups.Tuple.tuple("health", Manner.PRIVATE),
-                        org.assertj.core.groups.Tuple.tuple("members", Manner.ADDRESSED),
-                        org.assertj.core.groups.Tuple.tuple("help", Manner.ADDRESSED));
+                        org.assertj.core.groups.Tuple.tuple("health", Addressing.PRIVATE),
+                        org.assertj.core.groups.Tuple.tuple("members", Addressing.ADDRESSED),
+                        org.assertj.core.groups.Tuple.tuple("help", Addressing.ADDRESSED));
         assertThat(listener.heard().stream()
-                        .filter(incoming -> incoming.manner() == Manner.ADDRESSED)
+                        .filter(incoming -> incoming.manner() == Addressing.ADDRESSED)
                         .map(incoming -> SlackLocation.of(incoming.place()).map(SlackLocation::kind)))
                 .containsOnly(Optional.of(SlackLocation.Kind.COMMAND));
         assertNothingForbidden();

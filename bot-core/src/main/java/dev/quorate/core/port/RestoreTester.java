@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// Tests snapshots on the bot's own machine. It is given no way to the cluster, and no credentials.
-public interface RestoreDrill {
+public interface RestoreTester {
 
     /// Reads the file through. Returns what is wrong with it, as a clause.
-    Optional<String> damage(Snapshot snapshot, Brake cancel) throws IOException;
+    Optional<String> findDamage(Snapshot snapshot, Cancellation cancel) throws IOException;
 
     /// Counts the keys of an undamaged snapshot, and needs no etcd for it. Empty if they cannot be counted.
-    Optional<KeyCount> keys(Snapshot snapshot, Brake cancel) throws IOException;
+    Optional<KeyCount> countKeys(Snapshot snapshot, Cancellation cancel) throws IOException;
 
     /// Restores an undamaged snapshot, starts it and asks it. Leaves no process and no copy behind.
     /// `hashAt` is the revision at which the restored data is hashed; 0 for no hash.
-    Result restore(Snapshot snapshot, long hashAt, Brake cancel) throws IOException;
+    Result restore(Snapshot snapshot, long hashAt, Cancellation cancel) throws IOException;
 
     /// The test needs more memory than the bot may use. That says nothing about the snapshot.
     final class OutOfMemory extends IOException {

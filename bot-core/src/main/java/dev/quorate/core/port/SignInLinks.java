@@ -3,12 +3,12 @@ package dev.quorate.core.port;
 import java.time.Duration;
 
 /// Creates sign-in links for the web page.
-public interface Entrance {
+public interface SignInLinks {
 
     /// How long a link can be used.
     Duration VALID = Duration.ofMinutes(5);
 
     /// Returns a new link that signs this account's person in once, to see the clusters of this room. Whoever has the
     /// link can use it, so it must be neither stored nor logged.
-    String link(People.Account account, String room);
+    String createLink(People.Account account, String room);
 }

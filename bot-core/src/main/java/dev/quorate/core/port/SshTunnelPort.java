@@ -8,12 +8,12 @@ import java.util.Optional;
 
 /// A tunnel to etcd's API through SSH. Its connections exist only inside this process: no local port is opened, so
 /// nobody else on the bot's machine can use them. Thread-safe.
-public interface Tunnel extends AutoCloseable {
+public interface SshTunnelPort extends AutoCloseable {
     /// Returns what the far end connects to for this endpoint. The member's certificate must be for that name.
-    Url farEnd(Url endpoint);
+    Url remoteUrl(Url endpoint);
 
-    /// Waits for the logins on the way, so that they do not count against the member's time to answer. It does not wait
-    /// for one that failed the last time.
+    /// Waits for the logins on the way, so that they do not count against the member's time to answer. It does not
+    /// wait for one that failed the last time.
     void awaitLogins(Url endpoint);
 
     /// Connects to the endpoint. If the member or its host is at fault, throws what a direct connection would throw.
@@ -21,7 +21,7 @@ public interface Tunnel extends AutoCloseable {
 
     /// Says in one clause why the tunnel is at fault, if it is. Asked after an endpoint was silent, because a jump
     /// host that hangs looks like a member that hangs. It may take some seconds.
-    Optional<String> trouble(Url endpoint);
+    Optional<String> findFailure(Url endpoint);
 
     @Override
     void close();

@@ -5,16 +5,16 @@ import dev.quorate.core.cluster.LogEnd;
 import java.util.Optional;
 
 /// The result of reading a stopped member's raft log and the quickly readable part of its database.
-public sealed interface LogRead {
-    record Read(LogEnd end, Optional<DatabaseEnd> database) implements LogRead {
+public sealed interface WalResult {
+    record Read(LogEnd end, Optional<DatabaseEnd> database) implements WalResult {
         public Read(LogEnd end) {
             this(end, Optional.empty());
         }
     }
 
     /// The log could not be read to its end, so nothing is known about it. `why` names the obstacle and what to do.
-    record NotRead(String why) implements LogRead {}
+    record NotRead(String why) implements WalResult {}
 
     /// The log was read, but etcd would not start from it. `why` says so and what to do. The database may be intact.
-    record Damaged(String why, Optional<DatabaseEnd> database) implements LogRead {}
+    record Damaged(String why, Optional<DatabaseEnd> database) implements WalResult {}
 }

@@ -1,4 +1,4 @@
-package dev.quorate.core.port;
+package dev.quorate.core.port.store;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The notices waiting for chats that can be unreachable. Each is stored before it is sent, and stays until its chat
-/// has it. The notices of a run's event are written together with that event, by [Journal#append].
+/// has it. The notices of a run's event are written together with that event, by [AuditRecord#append].
 ///
 /// Every call can throw StoreException, because the outbox shares the audit record's store.
 public interface Outbox {

@@ -1,4 +1,4 @@
-package dev.quorate.core.port;
+package dev.quorate.core.port.store;
 
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
@@ -7,18 +7,18 @@ import java.util.Optional;
 
 /// Stores host output that is too long for the audit record, in this bot's local files. Each line is redacted and
 /// escaped before it gets here.
-public interface Spool {
+public interface HostOutputSpool {
     /// Stores nothing and only counts the lines.
-    Spool NONE = new NoSpool();
+    HostOutputSpool NONE = new DiscardingSpool();
 
     /// Opens a new file for this run's host output. Never throws because of the disk.
-    Writing create(RunId run);
+    OutputFile create(RunId run);
 
     /// Returns the bytes of a slice, or empty if this bot does not have them intact.
     Optional<InputStream> open(Slice slice);
 
     /// One file that is being written.
-    interface Writing extends AutoCloseable {
+    interface OutputFile extends AutoCloseable {
         /// Appends a line. A line that cannot be stored is counted.
         void add(String line);
 

@@ -1,4 +1,4 @@
-package dev.quorate.core.port;
+package dev.quorate.core.port.store;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.run.Checkpoint;
@@ -10,17 +10,17 @@ import java.util.List;
 
 /// The durable record. When `append` returns, the event survives a power cut. When it throws, nothing that depends on
 /// the event may be done.
-public interface Journal {
+public interface AuditRecord {
     /// Appends after the given sequence (0 for the first event of a run). Throws StoreException if another event is
     /// already in that position, so that two executors of one run cannot both continue.
     ///
     /// The outbox entries are stored if and only if the event is, so that the chats report exactly what happened.
-    Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries);
+    Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries);
 
     /// Makes the outbox entries about a newly recorded event, for chats that can be unreachable.
-    interface Notices {
+    interface NoticeFactory {
         /// - `sealed`: the checkpoint including the event; EMPTY in an audit record that has no hashes
-        List<Outbox.Outgoing> about(Checkpoint sealed);
+        List<Outbox.Outgoing> createFor(Checkpoint sealed);
     }
 
     /// Appends an event without outbox entries.
@@ -41,14 +41,14 @@ public interface Journal {
     List<RunId> openRuns();
 
     /// The store cannot be written or read, or its content is invalid.
-    final class JournalException extends RuntimeException {
+    final class StoreException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        public JournalException(String message, Throwable cause) {
+        public StoreException(String message, Throwable cause) {
             super(message, cause);
         }
 
-        public JournalException(String message) {
+        public StoreException(String message) {
             super(message);
         }
     }

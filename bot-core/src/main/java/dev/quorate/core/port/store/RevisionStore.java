@@ -1,4 +1,4 @@
-package dev.quorate.core.port;
+package dev.quorate.core.port.store;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Sighting;
@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /// Remembers across restarts how far each cluster's data went when this bot last saw it. It is a best-effort aid next
 /// to the audit record: a sighting that cannot be stored is simply missing, and nothing waits for it.
-public interface Sightings {
-    Sightings NONE = new Sightings() {
+public interface RevisionStore {
+    RevisionStore NONE = new RevisionStore() {
         @Override
         public Optional<Sighting> last(ClusterName cluster) {
             return Optional.empty();
@@ -19,7 +19,7 @@ public interface Sightings {
         }
 
         @Override
-        public void keep(ClusterName cluster, Sighting seen) {}
+        public void save(ClusterName cluster, Sighting seen) {}
     };
 
     Optional<Sighting> last(ClusterName cluster);
@@ -28,5 +28,5 @@ public interface Sightings {
     Optional<Sighting> highest(ClusterName cluster);
 
     /// Replaces the previous sighting.
-    void keep(ClusterName cluster, Sighting seen);
+    void save(ClusterName cluster, Sighting seen);
 }

@@ -1,4 +1,4 @@
-package dev.quorate.core.port;
+package dev.quorate.core.port.store;
 
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
@@ -6,10 +6,10 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /// For a bot that keeps nothing on a disk.
-final class NoSpool implements Spool {
+final class DiscardingSpool implements HostOutputSpool {
     @Override
-    public Writing create(RunId run) {
-        return new Counting();
+    public OutputFile create(RunId run) {
+        return new LineCounter();
     }
 
     @Override
@@ -17,7 +17,7 @@ final class NoSpool implements Spool {
         return Optional.empty();
     }
 
-    private static final class Counting implements Writing {
+    private static final class LineCounter implements OutputFile {
         private long left;
 
         @Override

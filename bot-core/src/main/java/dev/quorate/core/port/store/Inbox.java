@@ -1,5 +1,6 @@
-package dev.quorate.core.port;
+package dev.quorate.core.port.store;
 
+import dev.quorate.core.port.IncomingMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,20 +14,20 @@ public interface Inbox {
     Duration REMEMBERED = Duration.ofDays(7);
 
     /// Stores a delivery durably. Returns false for a known delivery, which has taken effect or will.
-    boolean add(Incoming incoming, Instant at);
+    boolean add(IncomingMessage incoming, Instant at);
 
     /// Claims a stored delivery for processing. Only one caller gets true, and only once. Durable when it returns.
-    boolean claim(Incoming incoming);
+    boolean claim(IncomingMessage incoming);
 
     /// Marks the delivery as processed.
-    void markDone(Incoming incoming);
+    void markDone(IncomingMessage incoming);
 
     /// Returns the stored deliveries that were not started, oldest first. Another bot may have stored them.
-    List<Incoming> kept();
+    List<IncomingMessage> kept();
 
     /// Returns the stored deliveries that are not done, oldest first. Forgets those older than REMEMBERED.
-    List<Left> unfinished(Instant now);
+    List<UnfinishedMessage> unfinished(Instant now);
 
     /// - `begun`: the message may already have taken effect, fully or in part
-    record Left(Incoming incoming, boolean begun) {}
+    record UnfinishedMessage(IncomingMessage incoming, boolean begun) {}
 }

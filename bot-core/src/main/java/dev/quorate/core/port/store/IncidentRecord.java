@@ -1,4 +1,4 @@
-package dev.quorate.core.port;
+package dev.quorate.core.port.store;
 
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentId;
@@ -8,10 +8,10 @@ import java.util.List;
 
 /// The incidents in the durable record. Their events are sealed in one chain with those of the runs. Every call can
 /// throw StoreException.
-public interface IncidentJournal {
+public interface IncidentRecord {
 
     /// For a store that keeps no incidents.
-    IncidentJournal NONE = new IncidentJournal() {
+    IncidentRecord NONE = new IncidentRecord() {
         @Override
         public void append(IncidentEntry entry) {}
 
@@ -26,7 +26,7 @@ public interface IncidentJournal {
         }
 
         @Override
-        public List<IncidentId> of(String cluster) {
+        public List<IncidentId> ofCluster(String cluster) {
             return List.of();
         }
 
@@ -51,7 +51,7 @@ public interface IncidentJournal {
     List<IncidentId> all();
 
     /// The incidents of one cluster, the newest first. An empty name gives those of the bot's own network.
-    List<IncidentId> of(String cluster);
+    List<IncidentId> ofCluster(String cluster);
 
     /// The incidents during which this run was open, the oldest first.
     List<IncidentId> withPlan(RunId run);

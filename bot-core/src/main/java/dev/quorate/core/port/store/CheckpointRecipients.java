@@ -1,4 +1,4 @@
-package dev.quorate.core.port;
+package dev.quorate.core.port.store;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 ///
 /// - `rooms`: as the configuration writes them (`slack:C024BE91L`)
 /// - `log`: takes one line for an external log; returns quickly, and reports a lost line itself
-public record Witness(List<String> rooms, Consumer<String> log) {
-    public static final Witness NOBODY = new Witness(List.of(), _ -> {});
+public record CheckpointRecipients(List<String> rooms, Consumer<String> log) {
+    public static final CheckpointRecipients NOBODY = new CheckpointRecipients(List.of(), _ -> {});
 
-    public Witness {
+    public CheckpointRecipients {
         rooms = List.copyOf(rooms);
     }
 }
