@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.BotCommand.Verb;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.PrefacedQuestion;
-import dev.quorate.core.question.RecoverySource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -107,11 +107,11 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     }
 
     ParsedCommand answerRecover() {
-        return answer(RecoverySource.Kind.RECOVER.words());
+        return answer(MissingSourceQuestion.Kind.RECOVER.words());
     }
 
     ParsedCommand answerRestore() {
-        return answer(RecoverySource.Kind.RESTORE.words());
+        return answer(MissingSourceQuestion.Kind.RESTORE.words());
     }
 
     ParsedCommand answerAlarms() {

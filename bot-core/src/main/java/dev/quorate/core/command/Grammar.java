@@ -9,8 +9,8 @@ import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.Questions;
-import dev.quorate.core.question.RecoverySource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,12 +64,12 @@ public final class Grammar {
 
     /// Only an observation can tell what `recover cluster` or `restore cluster` should start from.
     private static Optional<ParsedCommand> parseWithoutSource(CommandWords words) {
-        return Stream.of(RecoverySource.Kind.values())
+        return Stream.of(MissingSourceQuestion.Kind.values())
                 .filter(kind ->
                         words.fitsCharset() && words.lowerCaseText().matches("(preview )?" + kind.words() + "( from)?"))
                 .findFirst()
                 .map(kind -> new ParsedCommand.ClusterQuestion(
-                        new RecoverySource(kind), namedCluster(words), Optional.empty()));
+                        new MissingSourceQuestion(kind), namedCluster(words), Optional.empty()));
     }
 
     /// Returns the command that the line begins with.

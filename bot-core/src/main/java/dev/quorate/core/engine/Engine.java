@@ -41,7 +41,7 @@ import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.question.StateLine;
+import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.recording.CheckpointSender;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
@@ -256,7 +256,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// logins. Returns one log sentence per cluster. Open runs are first reported after this.
     public List<String> observeAtStart() throws InterruptedException {
         return new Observer(clock)
-                .observeAtStart(clusters()).stream().map(StateLine::of).toList();
+                .observeAtStart(clusters()).stream().map(StatusHeadline::of).toList();
     }
 
     /// Closes expired plans, and resumes runs that stalled because the store failed. Call it about once a second. A

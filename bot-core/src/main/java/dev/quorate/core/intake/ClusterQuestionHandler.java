@@ -18,7 +18,7 @@ import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
-import dev.quorate.core.question.RecoverySource;
+import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.recording.Notifier;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -59,7 +59,7 @@ public record ClusterQuestionHandler(
         var question = clusterQuestion.question();
         var seen = observer.observe(cluster, new Purpose.Answer(List.of(), addPast), question.details());
         var planner = planning.forAnswer(cluster, clock, question);
-        if (question instanceof RecoverySource source) {
+        if (question instanceof MissingSourceQuestion source) {
             var advice = new Advisor(planner, seen).advise();
             var findings = advice.findings().stream()
                     .filter(Finding::matters)

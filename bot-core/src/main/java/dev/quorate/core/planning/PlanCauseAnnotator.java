@@ -14,7 +14,7 @@ import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Runbook;
-import dev.quorate.core.question.NamedHost;
+import dev.quorate.core.question.HostFinder;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,7 +42,7 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
 
     private boolean concernsPlan(Finding finding, Plan plan) {
         var named = plan.ask().slots().containsKey("X")
-                ? NamedHost.in(seen, plan.ask().target("X"))
+                ? HostFinder.find(seen, plan.ask().target("X"))
                 : Optional.<Address>empty();
         return plan.risk() == Risk.DISASTER
                 || finding.layer() == Layer.BOT

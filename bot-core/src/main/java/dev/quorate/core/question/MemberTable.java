@@ -24,9 +24,9 @@ record MemberTable(ClusterState seen) {
         var entries = seen.health() instanceof ClusterHealth.Clear clear
                 ? clear.members().stream()
                         .sorted(Comparator.comparing(Member::endpoint))
-                        .map(member -> of(clear, member))
+                        .map(member -> toEntry(clear, member))
                         .toList()
-                : seen.endpoints().stream().map(this::of).toList();
+                : seen.endpoints().stream().map(this::toEntry).toList();
         var width =
                 entries.stream().mapToInt(entry -> entry.where().length()).max().orElse(1);
         return entries.stream()
@@ -39,22 +39,22 @@ record MemberTable(ClusterState seen) {
                 .toList();
     }
 
-    private Entry of(ClusterHealth.Clear clear, Member member) {
+    private Entry toEntry(ClusterHealth.Clear clear, Member member) {
         var facts = new ArrayList<String>();
         if (member.learner() || member.id().equals(clear.leader())) {
             facts.add(member.learner() ? "learner" : "leader");
         }
         if (clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)) {
             facts.add(why);
-            facts.addAll(unit(new Address(member.where())));
+            facts.addAll(describeUnit(new Address(member.where())));
             return new Entry(wasBotLateFor(member) ? "?" : "DOWN", member.endpoint(), facts);
         }
-        seen.answeringAs(member.id()).ifPresent(view -> facts.addAll(figures(view)));
-        return new Entry("up", answeringAt(member), facts);
+        seen.answeringAs(member.id()).ifPresent(view -> facts.addAll(versionAndSize(view)));
+        return new Entry("up", answeringEndpoint(member), facts);
     }
 
     /// The port that it advertises may be wrong.
-    private String answeringAt(Member member) {
+    private String answeringEndpoint(Member member) {
         return seen.answeringAs(member.id())
                 .map(EndpointView.Answered::endpoint)
                 .filter(url -> url.host().equals(member.where()))
@@ -69,24 +69,24 @@ record MemberTable(ClusterState seen) {
                         && member.isAt(view.endpoint().address()));
     }
 
-    private Entry of(EndpointView view) {
+    private Entry toEntry(EndpointView view) {
         var where = view.endpoint().brief();
         return switch (view) {
             case EndpointView.Answered answered -> {
-                var facts = figures(answered);
+                var facts = versionAndSize(answered);
                 var serves = answered.reading() instanceof EndpointView.Current;
                 facts.addFirst(serves ? "cluster " + answered.status().clusterId() : "no quorum");
                 yield new Entry("up", where, facts);
             }
             case EndpointView.Silent silent -> {
                 var facts = Stream.concat(
-                        Stream.of(silent.why()), unit(view.endpoint().address()).stream());
+                        Stream.of(silent.why()), describeUnit(view.endpoint().address()).stream());
                 yield new Entry(silent.kind() == EndpointView.Silence.REFUSED ? "DOWN" : "?", where, facts.toList());
             }
         };
     }
 
-    private List<String> figures(EndpointView.Answered view) {
+    private List<String> versionAndSize(EndpointView.Answered view) {
         var figures = new ArrayList<>(List.of("etcd " + view.status().version()));
         if (view.status().dbBytes() > 0) {
             var quota = seen.exam().of(view.endpoint()).flatMap(Vitals::quota);
@@ -96,7 +96,7 @@ record MemberTable(ClusterState seen) {
         return figures;
     }
 
-    private List<String> unit(Address host) {
+    private List<String> describeUnit(Address host) {
         return seen.unit(host).stream()
                 .map(unit -> unit.name() + " "
                         + (unit.masked() ? "masked" : unit.crashLoops() ? "crash-loops" : unit.activeState()))

@@ -9,14 +9,14 @@ public final class Questions {
 
     public static List<Question> all() {
         return List.of(
-                new Diagnose(),
-                new Health(),
-                new Members(),
-                new MemberLog(),
-                new SnapshotList(),
-                new DatabaseSize(),
-                new Space(),
-                new CertificateList(),
-                new VersionList());
+                new DiagnoseQuestion(),
+                new HealthQuestion(),
+                new MembersQuestion(),
+                new LogsQuestion(),
+                new SnapshotsQuestion(),
+                new SizeQuestion(),
+                new SpaceQuestion(),
+                new CertificatesQuestion(),
+                new VersionQuestion());
     }
 }

@@ -16,15 +16,15 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
         var sentences = new StringJoiner(" ");
         sentences.add("`" + snapshot.fileName() + "`: " + snapshot.describeAge(seen.at()) + ", "
                 + Amounts.bytes(snapshot.bytes()) + ", revision " + snapshot.revision()
-                + snapshot.keyCount().map(count -> ", " + count.describe()).orElse("") + otherId() + ".");
+                + snapshot.keyCount().map(count -> ", " + count.describe()).orElse("") + describeOtherCluster() + ".");
         snapshot.provenance()
                 .agreement()
                 .filter(found -> found.voters() > 1)
-                .map(SnapshotLine::agreement)
+                .map(SnapshotLine::describeAgreement)
                 .ifPresent(sentences::add);
         sentences
-                .add(snapshot.proof().map(this::proof).orElse("No restore test yet."))
-                .add(places());
+                .add(snapshot.proof().map(this::describeRestoreTest).orElse("No restore test yet."))
+                .add(describeLocations());
         snapshot.login().describe().ifPresent(sentences::add);
         snapshot.provenance().held().ifPresent(why -> sentences.add("I keep it, because afterwards " + why + "."));
         catalog.findFlaw(snapshot)
@@ -33,7 +33,7 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
         return sentences.toString();
     }
 
-    private String otherId() {
+    private String describeOtherCluster() {
         var usual = seen.lineage()
                 .current()
                 .or(() -> catalog.all().getFirst().provenance().cluster());
@@ -44,7 +44,7 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
                 .orElse("");
     }
 
-    private static String agreement(MemberAgreement found) {
+    private static String describeAgreement(MemberAgreement found) {
         if (found.isMajority()) {
             return found.agreeing() + " of " + found.voters() + " voters agreed"
                     + (found.differing().isEmpty()
@@ -56,31 +56,31 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
                 : "Not compared with a majority.";
     }
 
-    private String proof(Proof proof) {
-        var when = Snapshot.isInFuture(proof.at(), seen.at())
+    private String describeRestoreTest(Proof restoreTest) {
+        var when = Snapshot.isInFuture(restoreTest.at(), seen.at())
                 ? "at an unknown time"
-                : Snapshot.since(proof.at(), seen.at()) + " ago";
-        if (!catalog.isOnDisk(snapshot) && proof.kind() != Proof.Kind.DAMAGED) {
-            return "By its note, it was " + proof.kind().word() + " " + when + ".";
+                : Snapshot.since(restoreTest.at(), seen.at()) + " ago";
+        if (!catalog.isOnDisk(snapshot) && restoreTest.kind() != Proof.Kind.DAMAGED) {
+            return "By its note, it was " + restoreTest.kind().word() + " " + when + ".";
         }
-        var verdict = switch (proof.kind()) {
+        var verdict = switch (restoreTest.kind()) {
             case RESTORED -> "Restored ";
             case READ -> "Only read ";
             case DAMAGED -> "Found damaged ";
         };
-        return verdict + when + ": " + proof.detail() + ".";
+        return verdict + when + ": " + restoreTest.detail() + ".";
     }
 
-    private String places() {
+    private String describeLocations() {
         if (snapshot.copy().isEmpty()) {
             return "Only on my disk.";
         }
-        var place = snapshot.copy().get();
+        var storage = snapshot.copy().get();
         var isChecked = seen.schedule().offSite().isPresent()
                 && !seen.schedule().faults().containsKey(SnapshotScheduleState.Fault.COPY);
         if (catalog.isOnDisk(snapshot)) {
-            return isChecked ? "On my disk and in " + place + "." : "On my disk, and last seen in " + place + ".";
+            return isChecked ? "On my disk and in " + storage + "." : "On my disk, and last seen in " + storage + ".";
         }
-        return (isChecked ? "Only in " : "Not on my disk, and last seen in ") + place + ".";
+        return (isChecked ? "Only in " : "Not on my disk, and last seen in ") + storage + ".";
     }
 }

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.question.StateLine;
+import dev.quorate.core.question.StatusHeadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +87,7 @@ final class AlertText {
         rows.add(Report.Row.headline(
                 topic.equals(OTHER)
                         ? SOURCE + " has an alert for " + seen.name() + " that I cannot check."
-                        : StateLine.of(seen, poll.findings())));
+                        : StatusHeadline.of(seen, poll.findings())));
         rows.add(Report.Row.text(claim(topic, alerts) + " " + check(topic, alerts, seen)));
         alerts.stream()
                 .limit(QUOTED)

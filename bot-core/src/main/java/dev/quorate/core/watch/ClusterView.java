@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Past;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.question.StateLine;
+import dev.quorate.core.question.StatusHeadline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +54,7 @@ public record ClusterView(
 
     private State state(ClusterState look) {
         if (!(look.health() instanceof ClusterHealth.Clear clear)) {
-            return StateLine.cannotSee(look, findings()) ? State.UNKNOWN : State.DOWN;
+            return StatusHeadline.cannotSee(look, findings()) ? State.UNKNOWN : State.DOWN;
         }
         if (!clear.alarms().isEmpty()) {
             return State.DOWN;

@@ -10,7 +10,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Planner;
-import dev.quorate.core.question.Diagnose;
+import dev.quorate.core.question.DiagnoseQuestion;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -63,7 +63,8 @@ final class Explanations {
             var found = new Advisor(Planner.NONE, poll.seen()).adviseOn(own);
             return Optional.of(Explanation.of(
                             question.fault(),
-                            Diagnose.of(poll.seen(), poll.findings(), found).about(own))
+                            DiagnoseQuestion.reportOn(poll.seen(), poll.findings(), found)
+                                    .about(own))
                     .advising(found.rows()));
         }
         var plan = poll.seen()
@@ -116,14 +117,15 @@ final class Explanations {
                     .map(closer -> {
                         var marks = new HashSet<>(closer.marks().keySet());
                         marks.addAll(question.news());
-                        return new Explanation(Diagnose.of(seen, shown.findings(), shown), marks, true, shown.rows());
+                        return new Explanation(
+                                DiagnoseQuestion.reportOn(seen, shown.findings(), shown), marks, true, shown.rows());
                     });
         }
         var shown = about(question.topic(), all);
         var found = advisor.adviseOn(shown.isEmpty() ? about(question.topic(), poll.findings()) : shown);
         return Optional.of(Explanation.of(
                         question.fault(),
-                        Diagnose.of(seen, shown.isEmpty() ? poll.findings() : all, found)
+                        DiagnoseQuestion.reportOn(seen, shown.isEmpty() ? poll.findings() : all, found)
                                 .about(found.findings()))
                 .advising(found.rows()));
     }

@@ -10,7 +10,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
-import dev.quorate.core.question.StateLine;
+import dev.quorate.core.question.StatusHeadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +82,7 @@ final class IncidentText {
                         || Findings.isLostData(finding)
                         || (finding.matters() && Topic.of(finding).isAboutData()))
                 .toList();
-        var rows = new ArrayList<>(List.of(Report.Row.headline(StateLine.of(poll.seen(), poll.findings()))));
+        var rows = new ArrayList<>(List.of(Report.Row.headline(StatusHeadline.of(poll.seen(), poll.findings()))));
         certain.forEach(finding -> rows.add(Report.Row.text(finding.summary())));
         var down = Sight.down(poll.seen());
         poll.silent(EndpointView.Silence.BOT_LATE).forEach(down::remove);

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.observe.access.ClusterReader;
-import dev.quorate.core.question.StateLine;
+import dev.quorate.core.question.StatusHeadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -246,7 +246,8 @@ final class Lookout implements Incidents.Explainer {
     }
 
     private String state() {
-        return poll.map(now -> StateLine.of(now.seen(), explanations.advice(now).findings()))
+        return poll.map(now ->
+                        StatusHeadline.of(now.seen(), explanations.advice(now).findings()))
                 .orElse("I have not looked at " + name() + " yet.");
     }
 

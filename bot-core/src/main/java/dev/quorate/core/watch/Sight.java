@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
-import dev.quorate.core.question.StateLine;
+import dev.quorate.core.question.StatusHeadline;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -52,7 +52,7 @@ record Sight(
     boolean showsCluster() {
         var isReached = !seen.answered().isEmpty()
                 || !silent(EndpointView.Silence.REFUSED).isEmpty();
-        return serves() || (isReached && !StateLine.cannotSee(seen, findings));
+        return serves() || (isReached && !StatusHeadline.cannotSee(seen, findings));
     }
 
     /// The hosts whose endpoints are silent in this way.
@@ -100,8 +100,8 @@ record Sight(
                                 || silent.kind() == EndpointView.Silence.OTHER));
     }
 
-    /// The hosts that turn the bot away. Their members may be well. Beside a member that answers, a failed handshake or
-    /// tunnel is that host's fault.
+    /// The hosts that turn the bot away. Their members may be well. Beside a member that answers, a failed handshake
+    /// or tunnel is that host's fault.
     List<String> shutOut() {
         var kinds = seen.answered().isEmpty()
                 ? Stream.of(EndpointView.Silence.DENIED, EndpointView.Silence.TLS, EndpointView.Silence.TUNNEL)

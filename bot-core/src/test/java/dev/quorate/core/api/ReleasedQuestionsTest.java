@@ -11,7 +11,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
-import dev.quorate.core.question.Health;
+import dev.quorate.core.question.HealthQuestion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ReleasedQuestionsTest {
     private static final Optional<Target> NOBODY = Optional.empty();
     private static final ClusterState SEEN = Scene.of(3).state();
-    private static final Report REPORT = new Health().answer(NOBODY, SEEN, Planner.NONE);
+    private static final Report REPORT = new HealthQuestion().answer(NOBODY, SEEN, Planner.NONE);
 
     private static class Unfinished implements Question {
         @Override

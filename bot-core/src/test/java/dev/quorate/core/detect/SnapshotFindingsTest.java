@@ -18,8 +18,8 @@ import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Planner;
-import dev.quorate.core.question.Diagnose;
-import dev.quorate.core.question.Health;
+import dev.quorate.core.question.DiagnoseQuestion;
+import dev.quorate.core.question.HealthQuestion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ class SnapshotFindingsTest {
 
     @Test
     void a_late_snapshot_is_said_and_leaves_the_exit_code() {
-        for (var question : List.<Question>of(new Health(), new Diagnose())) {
+        for (var question : List.<Question>of(new HealthQuestion(), new DiagnoseQuestion())) {
             var report = question.answer(Optional.empty(), Scene.of(3).state().with(LATE), Planner.NONE);
 
             assertThat(report.rows().toString())

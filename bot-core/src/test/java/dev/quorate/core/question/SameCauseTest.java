@@ -27,7 +27,7 @@ class SameCauseTest {
                 .host(3, SameCauseTest::stop)
                 .state();
 
-        assertThat(List.of(new Diagnose(), new Health()))
+        assertThat(List.of(new DiagnoseQuestion(), new HealthQuestion()))
                 .allSatisfy(question -> assertThat(question.answer(Optional.empty(), seen, Planner.NONE)
                                 .text())
                         .contains(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class UnknownCauseTest {
     private static final String ERROR = "{\"level\":\"error\",\"msg\":\"the moon is in the wrong phase\"}";
 
-    private final Report report = new Diagnose()
+    private final Report report = new DiagnoseQuestion()
             .answer(
                     Optional.empty(),
                     Scene.of(3)
@@ -84,7 +84,9 @@ class UnknownCauseTest {
                                 20))
                 .reading(2, new EndpointView.NotCurrent("its read timed out"))
                 .state();
-        return new Diagnose().answer(Optional.empty(), seen, Planner.NONE).text();
+        return new DiagnoseQuestion()
+                .answer(Optional.empty(), seen, Planner.NONE)
+                .text();
     }
 
     @Test
@@ -98,7 +100,7 @@ class UnknownCauseTest {
                 .toList();
         var seen = Scene.of(3).state().with(new Examination(Map.of(Scene.address(2), new HostExam(lines)), Map.of()));
 
-        assertThat(new MemberLog()
+        assertThat(new LogsQuestion()
                         .answer(Optional.of(new Target("10.0.1.2")), seen, Planner.NONE)
                         .text())
                 .contains("permanently removed", "remote peer 59");

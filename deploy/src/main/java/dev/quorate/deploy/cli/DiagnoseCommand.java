@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.question.Diagnose;
+import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.deploy.setup.CannotSetUp;
 import java.util.Optional;
 
@@ -34,6 +34,6 @@ record DiagnoseCommand(LookOptions call, Optional<String> member, Clock clock, S
         if (named.filter(word -> !Address.isValid(word)).isPresent()) {
             return streams.misused("MEMBER is a name, an address or a hex id, such as 10.0.1.2.");
         }
-        return new ShellQuestion(new Diagnose(), named.map(Target::new), call, clock, streams).run();
+        return new ShellQuestion(new DiagnoseQuestion(), named.map(Target::new), call, clock, streams).run();
     }
 }

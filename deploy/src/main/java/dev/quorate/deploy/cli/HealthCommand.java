@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.question.Health;
+import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.deploy.setup.CannotSetUp;
 import java.util.Optional;
 
@@ -21,6 +21,6 @@ record HealthCommand(LookOptions call, Clock clock, Streams streams) implements 
 
     @Override
     public int run() throws InterruptedException, CannotSetUp {
-        return new ShellQuestion(new Health(), Optional.empty(), call, clock, streams).run();
+        return new ShellQuestion(new HealthQuestion(), Optional.empty(), call, clock, streams).run();
     }
 }

@@ -16,7 +16,7 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.question.StateLine;
+import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
@@ -174,7 +174,7 @@ final class PageStage implements Board, AutoCloseable {
                     watched(name).inventory(),
                     true,
                     Optional.of(seen),
-                    StateLine.of(seen, findings),
+                    StatusHeadline.of(seen, findings),
                     new Advisor(Planner.NONE, seen).adviseOn(findings),
                     Past.NONE,
                     Optional.empty()));

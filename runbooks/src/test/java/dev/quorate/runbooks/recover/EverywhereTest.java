@@ -12,7 +12,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Runbook;
-import dev.quorate.core.question.Health;
+import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.stage.Flavor;
@@ -105,7 +105,7 @@ class EverywhereTest {
             var both = "the healthy two hold revision " + revision + ", 10.0.1.1 has revision 298";
             isKept(new ReplaceMember(), "replace member 10.0.1.1", scene, both);
             isKept(new RemoveMember(), "remove member 10.0.1.1", scene, both);
-            assertThat(new Health()
+            assertThat(new HealthQuestion()
                             .answer(Optional.empty(), scene.state(), Planner.NONE)
                             .text())
                     .contains("is degraded", both, "\n  recover cluster from 10.0.1.1\n");
@@ -153,7 +153,7 @@ class EverywhereTest {
                 .host(4, host -> stopped(host, 298));
         var both = "the healthy three hold revision 1, 10.0.1.4 has revision 298";
         isKept(new RemoveMember(), "remove member 10.0.1.4", scene, both);
-        assertThat(new Health()
+        assertThat(new HealthQuestion()
                         .answer(Optional.empty(), scene.state(), Planner.NONE)
                         .text())
                 .contains(both);

@@ -16,7 +16,7 @@ import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Planner;
-import dev.quorate.core.question.Diagnose;
+import dev.quorate.core.question.DiagnoseQuestion;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -257,7 +257,7 @@ final class LoadCausesTest {
         var second =
                 new Ward().goes(1, Metric.LEASES_GRANTED.word(), 90_000, 90_050).seen();
 
-        assertThat(new Diagnose()
+        assertThat(new DiagnoseQuestion()
                         .followUp(Optional.empty(), first, second, Planner.NONE)
                         .orElseThrow()
                         .rows()

@@ -16,7 +16,7 @@ import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
-import dev.quorate.core.question.Health;
+import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -155,7 +155,7 @@ final class StallAwareDeadlineTest {
     }
 
     private Report health() throws InterruptedException {
-        var health = new Health();
+        var health = new HealthQuestion();
         return health.answer(
                 Optional.empty(),
                 new Observer(machine)

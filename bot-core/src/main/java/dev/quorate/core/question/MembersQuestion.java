@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// `members`: the member list as etcd has it.
-record Members() implements Question {
+record MembersQuestion() implements Question {
 
     @Override
     public Phrase phrase() {
@@ -42,7 +42,8 @@ record Members() implements Question {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             rows.add(Report.Row.text(
                     "members of " + seen.name() + " (cluster " + clear.id() + "), observed " + Utc.clock(seen.at())));
-            clear.members().forEach(one -> rows.add(row(clear, one, new AdvertisedClientUrls(seen).advertisedBy(one))));
+            clear.members()
+                    .forEach(one -> rows.add(toRow(clear, one, new AdvertisedClientUrls(seen).advertisedBy(one))));
             return Report.of(rows);
         }
         rows.add(Report.Row.text("I cannot read a current member list of " + seen.name() + ". `diagnose` says why."));
@@ -50,7 +51,7 @@ record Members() implements Question {
         return Report.of(rows).offering(List.of("diagnose"));
     }
 
-    private static Report.Row row(ClusterHealth.Clear clear, Member member, List<Url> clientUrls) {
+    private static Report.Row toRow(ClusterHealth.Clear clear, Member member, List<Url> clientUrls) {
         return Report.Row.columns(String.format(
                 Locale.ROOT,
                 "%-16s %-7s %-6s %s  name %s  clients %s",

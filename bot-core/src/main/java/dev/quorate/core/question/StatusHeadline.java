@@ -13,8 +13,8 @@ import dev.quorate.core.finding.Layer;
 import java.util.List;
 
 /// The first line of `health` and `diagnose`: what clients get from the cluster now.
-public final class StateLine {
-    private StateLine() {}
+public final class StatusHeadline {
+    private StatusHeadline() {}
 
     public static String of(ClusterState seen) {
         return of(seen, Findings.detect(seen));
@@ -38,7 +38,7 @@ public final class StateLine {
 
     /// Whether an observation without a quorum says nothing about the cluster, since the fault may be the bot's.
     public static boolean cannotSee(ClusterState seen, List<Finding> findings) {
-        return (isOwnTrouble(findings) && !isMajorityRefusing(seen))
+        return (isBotFault(findings) && !isMajorityRefusing(seen))
                 || (seen.health() instanceof ClusterHealth.NoQuorum && seesNothing(seen));
     }
 
@@ -60,7 +60,7 @@ public final class StateLine {
     }
 
     /// A run of the bot's own really stops members, while its other faults only hide them.
-    private static boolean isOwnTrouble(List<Finding> findings) {
+    private static boolean isBotFault(List<Finding> findings) {
         return findings.stream()
                 .anyMatch(finding -> finding.layer() == Layer.BOT && finding.matters() && !Findings.isOwnRun(finding));
     }
@@ -91,10 +91,10 @@ public final class StateLine {
                 && findings.stream().noneMatch(Findings::affectsHealth)) {
             return " is up, and " + paused.getFirst() + " is being defragmented. The other members serve.";
         }
-        return " is " + word(seen, clear, findings) + ": " + count + reserve;
+        return " is " + describeState(seen, clear, findings) + ": " + count + reserve;
     }
 
-    private static String word(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
+    private static String describeState(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
         var copies = new Copies(seen, clear);
         if (clear.quorum().healthy() < clear.quorum().voters()) {
             return copies.unique().isEmpty() ? "degraded" : "degraded, and it lacks data";

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// `snapshots`: those that the bot has saved, with the names that `restore cluster from` takes.
-record SnapshotList() implements Question {
+record SnapshotsQuestion() implements Question {
     private static final int MOST = 10;
 
     @Override
@@ -53,7 +53,7 @@ record SnapshotList() implements Question {
                         ? "I have no snapshot of " + seen.name() + "."
                         : "My newest snapshot of " + seen.name() + " is "
                                 + all.getFirst().describeAge(seen.at()) + "."));
-        rows.addAll(choice(catalog));
+        rows.addAll(explainLatest(catalog));
         // Those that retention spares are the ones that somebody looks for.
         var wanted = Stream.of(catalog.latest(), catalog.bestToRestore(), catalog.lastRestored())
                 .flatMap(Optional::stream)
@@ -91,7 +91,7 @@ record SnapshotList() implements Question {
         return Report.of(rows).offering(List.of("save snapshot"));
     }
 
-    private static List<Row> choice(SnapshotCatalog catalog) {
+    private static List<Row> explainLatest(SnapshotCatalog catalog) {
         var rows = new ArrayList<Row>();
         catalog.latest().ifPresent(latest -> {
             if (!catalog.newerThan(latest).isEmpty()) {

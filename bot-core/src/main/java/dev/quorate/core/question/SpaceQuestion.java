@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// `space`: what fills the database, by the prefix of the keys, and what would help.
-record Space() implements Question {
+record SpaceQuestion() implements Question {
     private static final int MOST_PREFIXES = 12;
 
     /// A part below this percentage of the file is not worth a plan.
@@ -47,22 +47,22 @@ record Space() implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
-            return unread(seen, "I see no member with a quorum", "diagnose");
+            return reportUnknown(seen, "I see no member with a quorum", "diagnose");
         }
         var source = MemberDatabase.ofVoters(seen, health).stream()
                 .filter(one -> one.usage().isPresent())
                 .findFirst();
         if (source.isEmpty()) {
-            return unread(seen, whyNot(seen, health), "size");
+            return reportUnknown(seen, explainNoSnapshot(seen, health), "size");
         }
         return switch (source.get().usage().orElseThrow()) {
             case Usage.Unread(var why) ->
-                unread(seen, "I got no snapshot of " + source.get().where() + ": " + why, "size");
-            case Usage.Read usage -> report(source.get(), health, usage);
+                reportUnknown(seen, "I got no snapshot of " + source.get().where() + ": " + why, "size");
+            case Usage.Read usage -> reportUsage(source.get(), health, usage);
         };
     }
 
-    private static String whyNot(ClusterState seen, ClusterHealth.Clear health) {
+    private static String explainNoSnapshot(ClusterState seen, ClusterHealth.Clear health) {
         if (health.isAll(Generation.V2)) {
             return "etcd 2 has no database file";
         }
@@ -75,14 +75,14 @@ record Space() implements Question {
                 : "No member sent me a snapshot in time";
     }
 
-    private static Report unread(ClusterState seen, String why, String next) {
+    private static Report reportUnknown(ClusterState seen, String why, String next) {
         return Report.of(List.of(Row.headline("I cannot tell what fills " + seen.name() + "."), Row.text(why + ".")))
                 .offering(List.of(next));
     }
 
-    private static Report report(MemberDatabase source, ClusterHealth.Clear health, Usage.Read usage) {
+    private static Report reportUsage(MemberDatabase source, ClusterHealth.Clear health, Usage.Read usage) {
         var rows = new ArrayList<Row>();
-        var larger = larger(source, health);
+        var larger = findLargerMember(source, health);
         var fileBytes = larger.map(MemberDatabase::fileBytes).orElse(usage.fileBytes());
         rows.add(Row.headline("The database of " + source.seen().name() + " has " + Amounts.bytes(fileBytes)
                 + larger.map(one -> " on " + one.where()).orElse("")
@@ -96,32 +96,32 @@ record Space() implements Question {
                 + Amounts.bytes(usage.otherBytes()) + " overhead."));
         if (!usage.prefixes().isEmpty()) {
             rows.add(Row.GAP);
-            rows.add(columns("live", "history", "keys", "prefix"));
-            shown(usage.prefixes())
-                    .forEach(one -> rows.add(columns(
+            rows.add(formatRow("live", "history", "keys", "prefix"));
+            limitPrefixes(usage.prefixes())
+                    .forEach(one -> rows.add(formatRow(
                             Amounts.bytes(one.liveBytes()),
                             Amounts.bytes(one.historyBytes()),
                             String.format(Locale.ROOT, "%,d", one.keys()),
                             one.name())));
         }
         rows.add(Row.GAP);
-        var command = help(larger.orElse(source), fileBytes, health, usage, rows);
+        var command = addAdvice(larger.orElse(source), fileBytes, health, usage, rows);
         command.ifPresent(text -> rows.add(Row.command(text)));
         return Report.of(rows).offering(command.stream().toList());
     }
 
     /// All members have the same keys, but one that was left out of a defragmentation has more free pages.
-    private static Optional<MemberDatabase> larger(MemberDatabase source, ClusterHealth.Clear health) {
+    private static Optional<MemberDatabase> findLargerMember(MemberDatabase source, ClusterHealth.Clear health) {
         return MemberDatabase.ofVoters(source.seen(), health).stream()
                 .filter(one -> 10 * one.fileBytes() > 11 * source.fileBytes())
                 .max(Comparator.comparingLong(MemberDatabase::fileBytes));
     }
 
-    private static Row columns(String live, String history, String keys, String prefix) {
+    private static Row formatRow(String live, String history, String keys, String prefix) {
         return Row.columns(String.format(Locale.ROOT, "%8s  %8s  %10s  %s", live, history, keys, prefix));
     }
 
-    private static List<Usage.Prefix> shown(List<Usage.Prefix> all) {
+    private static List<Usage.Prefix> limitPrefixes(List<Usage.Prefix> all) {
         if (all.size() <= MOST_PREFIXES + 1) {
             return all;
         }
@@ -136,7 +136,7 @@ record Space() implements Question {
     }
 
     /// Adds what would help, and returns the command for it.
-    private static Optional<String> help(
+    private static Optional<String> addAdvice(
             MemberDatabase largest, long fileBytes, ClusterHealth.Clear health, Usage.Read usage, List<Row> rows) {
         var seen = largest.seen();
         var used = usage.fileBytes() - usage.freeBytes();

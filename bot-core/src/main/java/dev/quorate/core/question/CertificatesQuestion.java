@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// `certificates`: the days left for each certificate that the cluster depends on, and what to do about the first.
-record CertificateList() implements Question {
+record CertificatesQuestion() implements Question {
     @Override
     public Phrase phrase() {
         return Phrase.of("certificates");
@@ -50,15 +50,15 @@ record CertificateList() implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var all = CertificateExpiry.listAll(seen);
-        var unread = unread(seen, all);
-        var rows = new ArrayList<>(List.of(Row.headline(headline(seen, all, unread))));
+        var unread = describeUnread(seen, all);
+        var rows = new ArrayList<>(List.of(Row.headline(buildHeadline(seen, all, unread))));
         var width =
                 all.stream().mapToInt(one -> one.where().word().length()).max().orElse(0);
         all.stream()
                 .sorted(Comparator.comparing(
                                 (CertificateExpiry one) -> one.where().word())
                         .thenComparing(CertificateExpiry::what))
-                .forEach(one -> rows.add(row(one, width, seen.at())));
+                .forEach(one -> rows.add(toRow(one, width, seen.at())));
         unread.forEach(words -> rows.add(Row.text(words)));
         var due = new Advisor(planner, seen)
                 .advise().findings().stream()
@@ -76,7 +76,7 @@ record CertificateList() implements Question {
                         .toList());
     }
 
-    private static String headline(ClusterState seen, List<CertificateExpiry> all, List<String> unread) {
+    private static String buildHeadline(ClusterState seen, List<CertificateExpiry> all, List<String> unread) {
         if (all.isEmpty()) {
             return unread.isEmpty()
                     ? seen.name() + " uses no TLS."
@@ -88,21 +88,21 @@ record CertificateList() implements Question {
                     + Amounts.plural(expired, " has", " have") + " expired.";
         }
         return "The first certificate of " + seen.name() + (unread.isEmpty() ? "" : " that I can read") + " expires in "
-                + left(all.getFirst(), seen.at()) + ".";
+                + formatTimeLeft(all.getFirst(), seen.at()) + ".";
     }
 
-    private static Row row(CertificateExpiry one, int width, Instant now) {
+    private static Row toRow(CertificateExpiry one, int width, Instant now) {
         return Row.columns(String.format(
                 Locale.ROOT,
                 "%-" + width + "s  %-11s  %9s  %s  %s",
                 one.where().word(),
                 one.what().words(),
-                left(one, now),
+                formatTimeLeft(one, now),
                 LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC),
                 one.name()));
     }
 
-    private static String left(CertificateExpiry one, Instant now) {
+    private static String formatTimeLeft(CertificateExpiry one, Instant now) {
         var days = one.daysLeft(now);
         if (days < 0) {
             return "EXPIRED";
@@ -111,13 +111,13 @@ record CertificateList() implements Question {
     }
 
     /// A port that is left out must not pass for one that is in order.
-    private static List<String> unread(ClusterState seen, List<CertificateExpiry> all) {
+    private static List<String> describeUnread(ClusterState seen, List<CertificateExpiry> all) {
         var members = seen.lastMemberList();
         var words = new LinkedHashSet<String>();
         for (var view : seen.endpoints()) {
             var host = view.endpoint().address();
             var isTls = view.endpoint().scheme().equals("https");
-            if (isTls && lacks(all, host, Kind.CLIENT_PORT)) {
+            if (isTls && isMissing(all, host, Kind.CLIENT_PORT)) {
                 words.add("I could not read the certificate of the client port on " + host + ".");
             }
             var peersUseTls = members.isEmpty()
@@ -126,7 +126,7 @@ record CertificateList() implements Question {
                             .filter(one -> one.isAt(host))
                             .flatMap(one -> one.peerUrls().stream())
                             .anyMatch(url -> url.scheme().equals("https"));
-            if (peersUseTls && lacks(all, host, Kind.PEER_PORT)) {
+            if (peersUseTls && isMissing(all, host, Kind.PEER_PORT)) {
                 words.add(
                         seen.exam().of(view.endpoint()).orElse(Vitals.NONE).peerPort() instanceof Contact.Tls
                                 ? host + " signs the certificate of its peer port itself, as with --peer-auto-tls."
@@ -139,7 +139,7 @@ record CertificateList() implements Question {
         return List.copyOf(words);
     }
 
-    private static boolean lacks(List<CertificateExpiry> all, Address host, Kind kind) {
+    private static boolean isMissing(List<CertificateExpiry> all, Address host, Kind kind) {
         return all.stream().noneMatch(one -> one.what() == kind && one.where().equals(new Subject.Host(host)));
     }
 }

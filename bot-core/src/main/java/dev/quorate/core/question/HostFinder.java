@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the host that somebody means, also without a quorum, when there is no member list to look in.
-public final class NamedHost {
-    private NamedHost() {}
+public final class HostFinder {
+    private HostFinder() {}
 
     /// `word` is an address, a host's own name, a member's name or its hex id.
-    public static Optional<Address> in(ClusterState seen, Target target) {
+    public static Optional<Address> find(ClusterState seen, Target target) {
         var word = target.word();
         var id = MemberId.parse(word.replaceFirst("^0x", ""));
-        var listed = members(seen)
+        var listed = listedMembers(seen)
                 .filter(member -> member.isAt(new Address(word))
                         || member.name().equalsIgnoreCase(word)
                         || id.equals(Optional.of(member.id())))
@@ -29,7 +29,7 @@ public final class NamedHost {
         var onHosts =
                 seen.hosts().stream().filter(host -> isCalled(host, word, id)).map(HostView::address);
         return Stream.of(
-                        all(seen).filter(host -> host.value().equalsIgnoreCase(word)),
+                        knownHosts(seen).filter(host -> host.value().equalsIgnoreCase(word)),
                         seen.endpoints().stream()
                                 .map(EndpointView::endpoint)
                                 .filter(url -> url.brief().equalsIgnoreCase(word))
@@ -49,18 +49,18 @@ public final class NamedHost {
     }
 
     /// Says that the word means nobody, and who there is.
-    static Report.Row unknown(ClusterState seen, Target target) {
+    static Report.Row describeUnknown(ClusterState seen, Target target) {
         return Report.Row.text("No member is called `" + target.word() + "`. I know "
-                + all(seen).map(Address::value).distinct().sorted().collect(Collectors.joining(", ")) + ".");
+                + knownHosts(seen).map(Address::value).distinct().sorted().collect(Collectors.joining(", ")) + ".");
     }
 
-    private static Stream<Address> all(ClusterState seen) {
+    private static Stream<Address> knownHosts(ClusterState seen) {
         return Stream.concat(
                 seen.hosts().stream().map(HostView::address),
                 seen.endpoints().stream().map(view -> view.endpoint().address()));
     }
 
-    private static Stream<Member> members(ClusterState seen) {
+    private static Stream<Member> listedMembers(ClusterState seen) {
         return seen.answered().stream().flatMap(view -> switch (view.reading()) {
             case EndpointView.Current current -> current.members().stream();
             case EndpointView.NotCurrent stale -> stale.members().stream();

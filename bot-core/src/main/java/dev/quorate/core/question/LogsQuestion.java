@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /// `logs MEMBER`: the line with which etcd last ended, the last errors and the last lines.
 /// All that was read is in the file.
-record MemberLog() implements Question {
+record LogsQuestion() implements Question {
     /// Both parts together must fit one message in every chat: what overflows goes into a file, which is not private.
     private static final int ERROR_CHARACTERS = 1_100;
 
@@ -54,14 +54,14 @@ record MemberLog() implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var target = member.orElseThrow();
-        return NamedHost.in(seen, target)
+        return HostFinder.find(seen, target)
                 .map(host -> seen.exam().log(host).isEmpty()
-                        ? unread(host, seen)
-                        : of(host, seen.exam().log(host)))
-                .orElseGet(() -> Report.of(List.of(NamedHost.unknown(seen, target))));
+                        ? reportNoLog(host, seen)
+                        : reportLog(host, seen.exam().log(host)))
+                .orElseGet(() -> Report.of(List.of(HostFinder.describeUnknown(seen, target))));
     }
 
-    private static Report unread(Address host, ClusterState seen) {
+    private static Report reportNoLog(Address host, ClusterState seen) {
         var why = seen.host(host).orElse(null) instanceof HostView.Unreached unreached
                 ? "I cannot reach the host: " + unreached.why() + "."
                 : seen.exam().of(host).isPresent() ? "I found no lines of etcd there." : "I could not read the host.";
@@ -73,7 +73,7 @@ record MemberLog() implements Question {
                 .offering(List.of("diagnose " + host));
     }
 
-    private static Report of(Address host, List<LogLine> log) {
+    private static Report reportLog(Address host, List<LogLine> log) {
         var errors = log.stream().filter(LogLine::isTrouble).toList();
         var rows = new ArrayList<Row>();
         rows.add(Row.headline("Log of " + host + ": " + (errors.isEmpty() ? "none" : errors.size()) + " of the last "
@@ -84,7 +84,7 @@ record MemberLog() implements Question {
         if (fatal.isPresent()) {
             var ending = List.of(
                     Row.text("The last fatal line, of " + Utc.day(fatal.get().at()) + ":"),
-                    Row.quote(quote(fatal.get())),
+                    Row.quote(formatLine(fatal.get())),
                     Row.text("The last errors and warnings:"));
             var others = errors.stream()
                     .filter(line -> !line.gist().equals(fatal.get().gist()))
@@ -93,12 +93,12 @@ record MemberLog() implements Question {
             left -= ending.stream().mapToInt(row -> row.text().length() + FRAME).sum();
             errors = others;
         }
-        rows.addAll(newest(errors, left));
+        rows.addAll(quoteNewest(errors, left));
         rows.add(Row.text("The log ends on " + Utc.day(log.getLast().at()) + " with:"));
-        rows.addAll(newest(log, LAST_CHARACTERS));
+        rows.addAll(quoteNewest(log, LAST_CHARACTERS));
         var whole = log.stream()
-                .map(line -> (line.isTrouble() ? "! " : "  ") + Utc.day(line.at()) + "  " + source(line) + line.text()
-                        + "\n")
+                .map(line -> (line.isTrouble() ? "! " : "  ") + Utc.day(line.at()) + "  " + sourcePrefix(line)
+                        + line.text() + "\n")
                 .collect(Collectors.joining());
         return Report.of(rows)
                 .offering(List.of("diagnose " + host))
@@ -107,13 +107,13 @@ record MemberLog() implements Question {
     }
 
     /// The newest lines that fit, oldest first. A crash loop repeats itself, so each message is shown once.
-    private static List<Row> newest(List<LogLine> lines, int characters) {
+    private static List<Row> quoteNewest(List<LogLine> lines, int characters) {
         var rows = new ArrayList<Row>();
         var shown = new HashSet<String>();
         var left = characters;
         for (var line : lines.reversed()) {
             if (shown.add(line.gist())) {
-                var text = quote(line);
+                var text = formatLine(line);
                 left -= text.length() + FRAME;
                 if (left < 0) {
                     break;
@@ -124,11 +124,11 @@ record MemberLog() implements Question {
         return rows;
     }
 
-    private static String quote(LogLine line) {
-        return Utc.clock(line.at()) + "  " + source(line) + line.gist();
+    private static String formatLine(LogLine line) {
+        return Utc.clock(line.at()) + "  " + sourcePrefix(line) + line.gist();
     }
 
-    private static String source(LogLine line) {
+    private static String sourcePrefix(LogLine line) {
         return line.source() == LogLine.Source.ETCD ? "" : line.source().name().toLowerCase(Locale.ROOT) + ": ";
     }
 }

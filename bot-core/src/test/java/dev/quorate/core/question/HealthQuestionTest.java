@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class HealthTest {
+class HealthQuestionTest {
     private static Scene old() {
         return Scene.of(3).version(1, "2.3.8").version(2, "2.3.8").version(3, "2.3.8");
     }
 
     private static Report health(ClusterState seen) {
-        return new Health().answer(Optional.empty(), seen, Planner.NONE);
+        return new HealthQuestion().answer(Optional.empty(), seen, Planner.NONE);
     }
 
     @Test
@@ -115,11 +115,12 @@ class HealthTest {
         var look = Plans.scene().state();
         var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
 
-        assertThat(List.<Question>of(new Health(), new Diagnose())).allSatisfy(question -> {
-            var report = question.answer(Optional.empty(), seen, Planner.NONE);
-            assertThat(report.text()).containsOnlyOnce("short of CPU");
-            assertThat(report.rows().getLast().text()).contains("short of CPU");
-            assertThat(report.findings().getLast().code().id()).isEqualTo("bot-slow");
-        });
+        assertThat(List.<Question>of(new HealthQuestion(), new DiagnoseQuestion()))
+                .allSatisfy(question -> {
+                    var report = question.answer(Optional.empty(), seen, Planner.NONE);
+                    assertThat(report.text()).containsOnlyOnce("short of CPU");
+                    assertThat(report.rows().getLast().text()).contains("short of CPU");
+                    assertThat(report.findings().getLast().code().id()).isEqualTo("bot-slow");
+                });
     }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /// `recover cluster` or `restore cluster` without a source. It is refused with the whole command. Help does not list
 /// it.
-public record RecoverySource(Kind kind) implements Question {
+public record MissingSourceQuestion(Kind kind) implements Question {
 
     /// The command that was meant.
     public enum Kind {
@@ -60,7 +60,7 @@ public record RecoverySource(Kind kind) implements Question {
 
     @Override
     public Set<Detail> details() {
-        return new Health().details();
+        return new HealthQuestion().details();
     }
 
     @Override
@@ -81,8 +81,8 @@ public record RecoverySource(Kind kind) implements Question {
                 Remedy.of(advice.nextStep()).commands().stream().anyMatch(command -> command.verb() == kind.verb);
         var remedy = isNextStep
                 ? Remedy.diagnose()
-                : whole(seen)
-                        .map(command -> offering(command, seen, advisor))
+                : completeCommand(seen)
+                        .map(command -> offerCommand(command, seen, advisor))
                         .orElse(Remedy.byHand(
                                 kind == Kind.RECOVER
                                         ? "I see no host that has any data."
@@ -90,7 +90,7 @@ public record RecoverySource(Kind kind) implements Question {
         return advisor.completeRefusal(new Refusal(what, why, remedy), advice);
     }
 
-    private Optional<BotCommand> whole(ClusterState seen) {
+    private Optional<BotCommand> completeCommand(ClusterState seen) {
         var resort = new RebuildSource(seen);
         return switch (kind) {
             case RECOVER -> resort.bestSurvivor().map(resort::recoverCommand);
@@ -98,7 +98,7 @@ public record RecoverySource(Kind kind) implements Question {
         };
     }
 
-    private Remedy offering(BotCommand command, ClusterState seen, Advisor advisor) {
+    private Remedy offerCommand(BotCommand command, ClusterState seen, Advisor advisor) {
         var refusal = advisor.findRefusal(command);
         if (refusal.isPresent()) {
             return Remedy.byHand("It would not work now. " + refusal.get().why());

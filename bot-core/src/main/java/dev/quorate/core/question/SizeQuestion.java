@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// `size`: how large the database file of each member is, and how much of it is in use.
-record DatabaseSize() implements Question {
+record SizeQuestion() implements Question {
     @Override
     public Phrase phrase() {
         return Phrase.of("size");
@@ -58,7 +58,7 @@ record DatabaseSize() implements Question {
                         .flatMap(Vitals::quota)
                         .map(quota -> ", quota " + Amounts.bytes(quota))
                         .orElse(""))));
-        rows.addAll(VersionList.silent(seen));
+        rows.addAll(VersionQuestion.listSilentMembers(seen));
         return Report.of(rows);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// `version`: the version of etcd that each member runs.
-record VersionList() implements Question {
+record VersionQuestion() implements Question {
     @Override
     public Phrase phrase() {
         return Phrase.of("version");
@@ -50,11 +50,11 @@ record VersionList() implements Question {
         seen.answered()
                 .forEach(view -> rows.add(Row.columns(
                         view.endpoint().address() + "  " + view.status().version())));
-        rows.addAll(silent(seen));
+        rows.addAll(listSilentMembers(seen));
         return Report.of(rows);
     }
 
-    static List<Row> silent(ClusterState seen) {
+    static List<Row> listSilentMembers(ClusterState seen) {
         return seen.endpoints().stream()
                 .filter(EndpointView.Silent.class::isInstance)
                 .map(view -> Row.columns(view.endpoint().address() + "  no answer"))

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// `diagnose [MEMBER]`: what is wrong, the evidence, what it means, and last the one thing to do.
-public record Diagnose() implements Question {
+public record DiagnoseQuestion() implements Question {
     /// More causes than these are only named. The attached file has all of them.
     private static final int EXPLAINED = 3;
 
@@ -36,10 +36,10 @@ public record Diagnose() implements Question {
     private static final int MOST_EVENTS = 6;
 
     /// The answer for those findings of an observation that are `shown`, with nothing to follow.
-    public static Report of(ClusterState seen, List<Finding> all, Advice shown) {
-        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
-        rows.addAll(explained(shown, seen));
-        return report(rows, seen, all, shown);
+    public static Report reportOn(ClusterState seen, List<Finding> all, Advice shown) {
+        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, all))));
+        rows.addAll(explainFindings(shown, seen));
+        return buildReport(rows, seen, all, shown);
     }
 
     @Override
@@ -55,7 +55,7 @@ public record Diagnose() implements Question {
     @Override
     public Set<Detail> details() {
         var details = EnumSet.of(Detail.NEXT_START);
-        details.addAll(new Health().details());
+        details.addAll(new HealthQuestion().details());
         return details;
     }
 
@@ -66,24 +66,24 @@ public record Diagnose() implements Question {
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
-        var host = member.flatMap(target -> NamedHost.in(seen, target));
+        var host = member.flatMap(target -> HostFinder.find(seen, target));
         var found = Findings.detectWithSnapshots(seen);
         var shown = new Advisor(planner, seen)
                 .adviseOn(
                         host.map(named -> AdviceOrder.preferHost(named, found)).orElse(found));
         var all = shown.findings();
-        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
+        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, all))));
         if (member.isPresent() && host.isEmpty()) {
-            rows.add(NamedHost.unknown(seen, member.get()));
+            rows.add(HostFinder.describeUnknown(seen, member.get()));
         }
         host.filter(named -> all.stream().noneMatch(finding -> finding.matters() && finding.isOn(named)))
                 .ifPresent(named -> rows.add(Report.Row.text("I found nothing wrong on " + named + " itself.")));
-        rows.addAll(explained(shown, seen));
-        var measures = isOpen(seen, all);
+        rows.addAll(explainFindings(shown, seen));
+        var measures = isUndecided(seen, all);
         if (measures) {
             rows.add(Report.Row.text("I measure disks, network and load for a few more seconds."));
         }
-        var report = report(rows, seen, all, shown);
+        var report = buildReport(rows, seen, all, shown);
         return measures ? report.toBeContinued() : report;
     }
 
@@ -105,20 +105,21 @@ public record Diagnose() implements Question {
                                     Report.Row.text("The measurement of " + second.name() + " shows nothing new.")))
                             .judging(Findings.areHealthy(second, all))
                             .about(all))
-                    .filter(_ -> isOpen(first, before));
+                    .filter(_ -> isUndecided(first, before));
         }
-        return Optional.of(of(second, all, new Advice(fresh, advice.first().filter(fresh::contains))));
+        return Optional.of(
+                reportOn(second, all, new Advice(fresh, advice.first().filter(fresh::contains))));
     }
 
     /// Whether the first observation leaves the question open, and there is somebody to measure.
-    private static boolean isOpen(ClusterState seen, List<Finding> findings) {
+    private static boolean isUndecided(ClusterState seen, List<Finding> findings) {
         return !seen.answered().isEmpty()
                 && findings.stream()
                         .noneMatch(finding -> Findings.affectsHealth(finding) && finding.layer() != Layer.UNKNOWN);
     }
 
     /// The same cause on several hosts is explained once.
-    private static List<Report.Row> explained(Advice advice, ClusterState seen) {
+    private static List<Report.Row> explainFindings(Advice advice, ClusterState seen) {
         var findings = advice.findings().stream()
                 .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
                 .toList();
@@ -139,7 +140,7 @@ public record Diagnose() implements Question {
                 rows.add(Report.Row.text(finding.summary()));
             }
         }
-        rows.addAll(minutesBefore(seen));
+        rows.addAll(listRecentEvents(seen));
         if (advice.first().isPresent()) {
             rows.add(Report.Row.GAP);
             rows.addAll(advice.rows());
@@ -148,7 +149,7 @@ public record Diagnose() implements Question {
     }
 
     /// What the watch has seen change lately.
-    private static List<Report.Row> minutesBefore(ClusterState seen) {
+    private static List<Report.Row> listRecentEvents(ClusterState seen) {
         var events = seen.exam().past().since(seen.at().minus(LATELY));
         if (events.isEmpty()) {
             return List.of();
@@ -161,14 +162,14 @@ public record Diagnose() implements Question {
     }
 
     /// Of the notes, only the end of a certificate turns into an outage by waiting. Its cure is shown beside no fault.
-    private static Stream<String> renewal(List<Finding> shown) {
+    private static Stream<String> renewalCommands(List<Finding> shown) {
         return shown.stream()
                 .filter(finding -> CertificateExpiry.isExpiryFinding(finding)
                         && shown.stream().noneMatch(Findings::affectsHealth))
                 .flatMap(finding -> finding.commands().stream());
     }
 
-    private static Report report(List<Report.Row> rows, ClusterState seen, List<Finding> all, Advice advice) {
+    private static Report buildReport(List<Report.Row> rows, ClusterState seen, List<Finding> all, Advice advice) {
         var shown = advice.findings();
         var slowness = shown.stream()
                 .filter(SlowBotDetector::isSlownessNote)
@@ -177,7 +178,7 @@ public record Diagnose() implements Question {
         var report = Report.of(Stream.concat(rows.stream(), slowness).toList())
                 .judging(Findings.areHealthy(seen, all))
                 .about(all)
-                .offering(Stream.concat(advice.commands().stream(), renewal(shown))
+                .offering(Stream.concat(advice.commands().stream(), renewalCommands(shown))
                         .distinct()
                         .toList());
         var leavesOut = shown.stream()
@@ -187,7 +188,7 @@ public record Diagnose() implements Question {
                         .count()
                 > EXPLAINED;
         return leavesOut || shown.stream().anyMatch(finding -> finding.layer() == Layer.UNKNOWN)
-                ? report.attaching(new Dossier(seen, all).file())
+                ? report.attaching(new DiagnosisFile(seen, all).toAttachment())
                 : report;
     }
 }

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// `health`: the state, then cause and next step, then one line per member.
-public record Health() implements Question {
+public record HealthQuestion() implements Question {
     private static final int MOST_FINDINGS = 6;
 
     @Override
@@ -48,13 +48,15 @@ public record Health() implements Question {
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var advice = new Advisor(planner, seen).adviseOn(Findings.detectWithSnapshots(seen));
         var findings = advice.findings();
-        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, findings))));
+        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, findings))));
         var ofCluster = findings.stream()
                 .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
                 .toList();
         for (var finding : ofCluster.stream().limit(MOST_FINDINGS).toList()) {
             rows.addAll(
-                    advice.first().filter(finding::equals).isPresent() ? FindingText.cause(finding) : briefly(finding));
+                    advice.first().filter(finding::equals).isPresent()
+                            ? FindingText.cause(finding)
+                            : summarize(finding));
         }
         if (ofCluster.size() > MOST_FINDINGS) {
             rows.add(Report.Row.text("`diagnose` has " + (ofCluster.size() - MOST_FINDINGS) + " more."));
@@ -64,32 +66,33 @@ public record Health() implements Question {
                 .filter(run -> !run.isUnderWay())
                 .forEach(run -> rows.add(
                         Report.Row.text("Plan " + run.plan() + ", \"" + run.title() + "\", waits for approval.")));
-        rows.add(Report.Row.text("Seen at " + Utc.clock(seen.at()) + data(seen) + "."));
+        rows.add(Report.Row.text("Seen at " + Utc.clock(seen.at()) + describeData(seen) + "."));
         rows.addAll(new MemberTable(seen).rows());
-        findings.stream().filter(SlowBotDetector::isSlownessNote).forEach(note -> rows.addAll(briefly(note)));
+        findings.stream().filter(SlowBotDetector::isSlownessNote).forEach(note -> rows.addAll(summarize(note)));
         var buttons = Stream.concat(
                 advice.commands().stream().limit(1),
                 findings.stream().anyMatch(Finding::matters) ? Stream.of("diagnose") : Stream.empty());
         return Report.of(rows)
                 .judging(Findings.areHealthy(
-                        seen, findings.stream().filter(Health::decides).toList()))
+                        seen,
+                        findings.stream().filter(HealthQuestion::affectsVerdict).toList()))
                 .about(findings)
                 .offering(buttons.toList());
     }
 
     /// Scripts use `health` as a probe, and a cluster that is only slow passes it.
-    private static boolean decides(Finding finding) {
+    private static boolean affectsVerdict(Finding finding) {
         return finding.layer() != Layer.LOAD || finding.severity() == Severity.CRITICAL;
     }
 
     /// What concerns the whole cluster keeps its evidence, such as how far each copy of the data goes.
-    private static List<Report.Row> briefly(Finding finding) {
+    private static List<Report.Row> summarize(Finding finding) {
         return finding.matters() && finding.subject() instanceof Subject.Cluster
                 ? FindingText.cause(finding.meaning(""))
                 : List.of(Report.Row.text(finding.summary()));
     }
 
-    private static String data(ClusterState seen) {
+    private static String describeData(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return "";
         }

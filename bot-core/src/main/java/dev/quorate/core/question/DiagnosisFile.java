@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// All of one observation, as one file for a colleague or a bug report. Settings are listed by name, never
 /// copied wholesale, because a unit's environment may hold secrets that the bot does not know.
 
-record Dossier(ClusterState seen, List<Finding> findings) {
+record DiagnosisFile(ClusterState seen, List<Finding> findings) {
     private static final List<String> SETTINGS = Stream.of(
                     "NAME DATA_DIR WAL_DIR LISTEN_CLIENT_URLS LISTEN_PEER_URLS ADVERTISE_CLIENT_URLS"
                             + " INITIAL_ADVERTISE_PEER_URLS",
@@ -26,19 +26,19 @@ record Dossier(ClusterState seen, List<Finding> findings) {
             .map("ETCD_"::concat)
             .toList();
 
-    Report.Attachment file() {
-        var lines = new ArrayList<>(List.of(StateLine.of(seen, findings), "Seen at " + Utc.day(seen.at()) + "."));
+    Report.Attachment toAttachment() {
+        var lines = new ArrayList<>(List.of(StatusHeadline.of(seen, findings), "Seen at " + Utc.day(seen.at()) + "."));
         for (var finding : findings) {
             lines.add("\n== " + finding.code().id() + " (" + finding.severity().word() + ")");
             lines.add(Report.of(FindingText.whole(finding)).text());
         }
-        seen.endpoints().forEach(view -> lines.addAll(endpoint(view)));
-        seen.hosts().forEach(host -> lines.addAll(host(host)));
+        seen.endpoints().forEach(view -> lines.addAll(describeEndpoint(view)));
+        seen.hosts().forEach(host -> lines.addAll(describeHost(host)));
         return new Report.Attachment(
                 "diagnosis-" + seen.name() + ".txt", "All that I saw", String.join("\n", lines) + "\n");
     }
 
-    private static List<String> endpoint(EndpointView view) {
+    private static List<String> describeEndpoint(EndpointView view) {
         var lines = new ArrayList<>(List.of("\n== endpoint " + view.evidence().line()));
         switch (view) {
             case EndpointView.Silent silent -> lines.add(silent.why());
@@ -49,10 +49,11 @@ record Dossier(ClusterState seen, List<Finding> findings) {
                         + status.appliedIndex() + ", revision " + status.revision());
                 lines.add("database " + status.dbBytes() + " bytes, " + status.dbInUseBytes() + " in use");
                 switch (reading) {
-                    case EndpointView.Current current -> current.members().forEach(member -> lines.add(member(member)));
+                    case EndpointView.Current current ->
+                        current.members().forEach(member -> lines.add(describeMember(member)));
                     case EndpointView.NotCurrent(var why, var members) -> {
                         lines.add(why);
-                        members.forEach(member -> lines.add(member(member)));
+                        members.forEach(member -> lines.add(describeMember(member)));
                     }
                 }
             }
@@ -60,12 +61,12 @@ record Dossier(ClusterState seen, List<Finding> findings) {
         return lines;
     }
 
-    private static String member(Member member) {
+    private static String describeMember(Member member) {
         return (member.learner() ? "learner " : "voter ") + member.id() + " " + member.name() + " " + member.peerUrls()
                 + " " + member.clientUrls();
     }
 
-    private List<String> host(HostView host) {
+    private List<String> describeHost(HostView host) {
         var lines = new ArrayList<>(List.of("\n== host " + host.address()));
         if (host instanceof HostView.Unreached gone) {
             lines.add(gone.why());
