@@ -1,7 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.HostView.Obstacle;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.time.Duration;
 
 /// The result of one command on a host.
@@ -9,8 +9,8 @@ sealed interface Answer {
     /// The command finished and its exit status is known. `took` excludes the time to connect.
     record Exited(int status, String out, String err, Duration took) implements Answer {
         /// Quotes stderr, or gives the exit status if the command printed nothing there.
-        String describeFailure(Redaction redaction) {
-            var said = redaction.said(err);
+        String describeFailure(Redactor redaction) {
+            var said = redaction.quoteStderr(err);
             return said.isEmpty() ? "exit status " + status : said;
         }
     }

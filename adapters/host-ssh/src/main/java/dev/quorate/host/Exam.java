@@ -13,7 +13,7 @@ import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.StartNeeds;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reads the costly diagnostics of a host in one run of examine.sh, for the unit and files that an observation found.
-record Exam(HostView.Reached host, Redaction redaction) {
+record Exam(HostView.Reached host, Redactor redaction) {
     private static final Logger LOG = LoggerFactory.getLogger(Exam.class);
     private static final String PLAIN_PATH = "/[\\w./@:+-]{1,300}";
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})(?:,|/|$)");

@@ -2,8 +2,8 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
-import dev.quorate.core.redaction.KeyBlocks;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.LineRedactor;
+import dev.quorate.core.redaction.Redactor;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 /// Reads the logs in the report of examine.sh, and merges them by time.
 
-record ExamLog(Report report, Redaction redaction) {
+record ExamLog(Report report, Redactor redaction) {
     private static final int MOST_LINES = 400;
 
     /// journalctl's short-unix: `SECONDS.MICROS HOST PROGRAM[PID]: TEXT`.
@@ -36,11 +36,11 @@ record ExamLog(Report report, Redaction redaction) {
     }
 
     private List<LogLine> redacted(String key, Function<String, Optional<LogLine>> reader) {
-        var blocks = new KeyBlocks(redaction);
+        var blocks = new LineRedactor(redaction);
         return report.values(key).stream()
                 .flatMap(String::lines)
                 .flatMap(line -> reader.apply(line).stream())
-                .map(line -> new LogLine(line.at(), line.source(), blocks.next(line.text())))
+                .map(line -> new LogLine(line.at(), line.source(), blocks.redactNext(line.text())))
                 .toList();
     }
 

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Turns the report of examine.sh into values. A part that is missing or malformed is left out.
-record ExamReading(Report report, Redaction redaction) {
+record ExamReading(Report report, Redactor redaction) {
     private static final String NUMBER = "(\\d{1,18})";
     private static final int KIB = 1024;
 
@@ -53,7 +53,7 @@ record ExamReading(Report report, Redaction redaction) {
                                 .map(found -> new HostExam.Listener(
                                         Integer.parseInt(found.group(1)),
                                         number(found, 3),
-                                        redaction.line(found.group(2))))
+                                        redaction.redactLine(found.group(2))))
                                 .distinct()
                                 .toList())
                 .with(timeline(), PeerConnections.in(report.text("connections")))
@@ -110,8 +110,8 @@ record ExamReading(Report report, Redaction redaction) {
         }
         var options = List.of(parts.group(8).split(",", -1));
         return Optional.of(new HostExam.FileSystem(
-                redaction.line(parts.group(6)),
-                redaction.line(parts.group(7)),
+                redaction.redactLine(parts.group(6)),
+                redaction.redactLine(parts.group(7)),
                 number(parts, 1) * number(parts, 2),
                 number(parts, 1) * number(parts, 3),
                 number(parts, 4),
@@ -123,7 +123,7 @@ record ExamReading(Report report, Redaction redaction) {
     private List<HostExam.SizedFile> files(String text) {
         return FILE.matcher(text)
                 .results()
-                .map(file -> new HostExam.SizedFile(redaction.line(file.group(2)), number(file, 1)))
+                .map(file -> new HostExam.SizedFile(redaction.redactLine(file.group(2)), number(file, 1)))
                 .toList();
     }
 

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// Runs actions on a host: picks the script and its arguments, and interprets the result.
 /// `walDirectory` is empty if the log is in the data directory.
-record HostActions(Redaction redaction, String walDirectory) {
+record HostActions(Redactor redaction, String walDirectory) {
     /// What each of our scripts prints first.
     private static final String BEGUN = "begun\n";
 
@@ -163,14 +163,14 @@ record HostActions(Redaction redaction, String walDirectory) {
         var begun = exited.out().indexOf(BEGUN);
         if (begun < 0) {
             return new CallOutcome.Refused(action.host() + ": sudo without a password does not work for " + link.user()
-                    + redaction.aside(exited.err()) + "; nothing was changed. Allow it in /etc/sudoers.d.");
+                    + redaction.quoteInParens(exited.err()) + "; nothing was changed. Allow it in /etc/sudoers.d.");
         }
         var rest = exited.out().substring(begun + BEGUN.length()).lines().toList();
         return switch (exited.status()) {
             case 0 -> done(action, rest);
             case HALF_DONE ->
                 new CallOutcome.Unknown(
-                        action.host() + ": the command only partly succeeded" + redaction.aside(exited.err()));
+                        action.host() + ": the command only partly succeeded" + redaction.quoteInParens(exited.err()));
             case Command.TIMED_OUT, Command.KILLED ->
                 new CallOutcome.Unknown(action.host() + ": the command timed out");
             case NOTHING_CHANGED ->
@@ -179,7 +179,7 @@ record HostActions(Redaction redaction, String walDirectory) {
             default ->
                 new CallOutcome.Unknown(action.host() + ": the command ended with status " + exited.status()
                         + ", so I cannot tell whether it changed anything"
-                        + redaction.aside(exited.err()));
+                        + redaction.quoteInParens(exited.err()));
         };
     }
 
@@ -209,12 +209,13 @@ record HostActions(Redaction redaction, String walDirectory) {
                     Action.RestoreData _,
                     Action.StartDependents _,
                     Action.Starts _ ->
-                new CallOutcome.Done(redaction.lines(lines.stream()).toList());
+                new CallOutcome.Done(redaction.redactLines(lines.stream()).toList());
         };
     }
 
     private CallOutcome reloaded(Action.OnHost action, String unit, List<String> lines) {
-        var complaints = redaction.lines(Complaints.about(unit, lines).stream()).toList();
+        var complaints =
+                redaction.redactLines(Complaints.about(unit, lines).stream()).toList();
         return complaints.isEmpty()
                 ? new CallOutcome.Done(List.of("systemd reloaded and has no complaints about " + unit))
                 : new CallOutcome.Refused(

@@ -1,7 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.plan.Probe;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// Runs the preflight checks of a plan on one host, in one run of try.sh. `walDirectory` is empty if the log is in
 /// the data directory.
-record HostTrial(Redaction redaction, String walDirectory) {
+record HostTrial(Redactor redaction, String walDirectory) {
     private static final Pattern LINE = Pattern.compile("(\\d{1,4}) (\\d{1,3}) (.*)");
     private static final int WORDS = 4;
 
@@ -51,7 +51,7 @@ record HostTrial(Redaction redaction, String walDirectory) {
             case Answer.Exited exited
             when exited.out().contains("begun\n") -> "a command did not end in time, as on a disk that hangs";
             case Answer.Exited exited ->
-                "sudo without a password does not work for " + user + redaction.aside(exited.err());
+                "sudo without a password does not work for " + user + redaction.quoteInParens(exited.err());
         };
     }
 
@@ -73,9 +73,9 @@ record HostTrial(Redaction redaction, String walDirectory) {
     private Probe.Result result(int status, String said) {
         return switch (status) {
             case 0 -> new Probe.Result.Met();
-            case NOT_MET -> new Probe.Result.Unmet(redaction.said(said));
+            case NOT_MET -> new Probe.Result.Unmet(redaction.quoteStderr(said));
             case RESET -> new Probe.Result.Reset();
-            default -> new Probe.Result.Untried(said.isBlank() ? "exit status " + status : redaction.said(said));
+            default -> new Probe.Result.Untried(said.isBlank() ? "exit status " + status : redaction.quoteStderr(said));
         };
     }
 

@@ -3,7 +3,7 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostReader.JournalTail;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -60,12 +60,7 @@ final class JournalFollower implements JournalTail {
 
     /// `container` names a podman container whose log may be a file, or is empty.
     static JournalTail start(
-            SshConnection link,
-            String unit,
-            String container,
-            Redaction redaction,
-            Clock clock,
-            Consumer<String> sink) {
+            SshConnection link, String unit, String container, Redactor redaction, Clock clock, Consumer<String> sink) {
         if (!ScriptArguments.isUnit(unit)) {
             LOG.warn("no journal is followed: the unit has a name that no command may name");
             return JournalTail.NONE;

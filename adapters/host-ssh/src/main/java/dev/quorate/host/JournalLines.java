@@ -3,8 +3,8 @@ package dev.quorate.host;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.redaction.KeyBlocks;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.LineRedactor;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.run.GapMarker;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ final class JournalLines {
             " lines of this unit were suppressed by journald: they came too fast for it";
     private static final String NO_TEXT = "[an entry without a text, or with one too long for journalctl]";
 
-    private final KeyBlocks redaction;
+    private final LineRedactor redaction;
     private final Consumer<String> sink;
     private final ContainerLog file = new ContainerLog();
     private String cursor = "";
@@ -33,8 +33,8 @@ final class JournalLines {
     private long from;
     private boolean ended;
 
-    JournalLines(Redaction redaction, Consumer<String> sink) {
-        this.redaction = new KeyBlocks(redaction);
+    JournalLines(Redactor redaction, Consumer<String> sink) {
+        this.redaction = new LineRedactor(redaction);
         this.sink = sink;
     }
 
@@ -84,7 +84,7 @@ final class JournalLines {
         }
         if (ContainerLog.isOne(line)) {
             file.take(line, Instant.EPOCH.plus(from, ChronoUnit.MICROS))
-                    .map(redaction::next)
+                    .map(redaction::redactNext)
                     .map(GapMarker::ofHost)
                     .ifPresent(sink);
             return;
@@ -118,7 +118,7 @@ final class JournalLines {
         } else {
             message(entry.path("MESSAGE"))
                     .lines()
-                    .map(redaction::next)
+                    .map(redaction::redactNext)
                     .map(GapMarker::ofHost)
                     .forEach(sink);
         }

@@ -10,7 +10,7 @@ import dev.quorate.core.port.WalResult;
 import dev.quorate.core.port.WalResult.Damaged;
 import dev.quorate.core.port.WalResult.NotRead;
 import dev.quorate.core.port.WalResult.Read;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// - `directory`: the data directory
 /// - `walDirectory`: empty if the log is in the data directory
-record Logs(Redaction redaction, SshConnection connection, String directory, String walDirectory, Deadline deadline) {
+record Logs(Redactor redaction, SshConnection connection, String directory, String walDirectory, Deadline deadline) {
     private static final Logger LOG = LoggerFactory.getLogger(Logs.class);
 
     /// As a number of files: all that the next start would read.
@@ -130,14 +130,14 @@ record Logs(Redaction redaction, SshConnection connection, String directory, Str
     private Attempt ended(LogStream stream, Answer.Exited exited, Address host) {
         if (!stream.begun()) {
             return notRead(host + ": sudo without a password does not work for " + connection.user()
-                    + redaction.aside(exited.err()) + ". Allow it in /etc/sudoers.d.");
+                    + redaction.quoteInParens(exited.err()) + ". Allow it in /etc/sudoers.d.");
         }
         return switch (exited.status()) {
             case 0 ->
                 stream.reading()
                         .map(reading -> settled(reading, stream, host))
                         .orElseGet(() -> notRead(host + ": the log in " + directory + " did not arrive whole"
-                                + redaction.aside(exited.err()) + ". Check that its disk is readable."));
+                                + redaction.quoteInParens(exited.err()) + ". Check that its disk is readable."));
             case Command.TIMED_OUT, Command.KILLED ->
                 notRead(host + ": the log in " + directory + " was not read in time. Check the load on the host.");
             default -> notRead(host + " refused: " + exited.describeFailure(redaction) + ".");

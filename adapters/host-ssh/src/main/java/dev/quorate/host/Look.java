@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.HostView.Reached;
 import dev.quorate.core.cluster.HostView.Unit;
 import dev.quorate.core.cluster.HostView.Unreached;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,14 +38,14 @@ final class Look {
 
     private final Map<Address, Integer> clientPorts;
     private final Clock clock;
-    private final Redaction redaction;
+    private final Redactor redaction;
     private final Map<Address, Program> programs = new ConcurrentHashMap<>();
     private final Map<Address, Whole> fullLooks = new ConcurrentHashMap<>();
 
     private final Map<Address, String> walDirectories = new ConcurrentHashMap<>();
     private final Map<Address, String> containers = new ConcurrentHashMap<>();
 
-    Look(Clock clock, Redaction redaction, Map<Address, Integer> clientPorts) {
+    Look(Clock clock, Redactor redaction, Map<Address, Integer> clientPorts) {
         this.clientPorts = clientPorts;
         this.clock = clock;
         this.redaction = redaction;
@@ -215,7 +215,7 @@ final class Look {
         if (!report.has("root")) {
             return new Unseen(
                     Obstacle.NO_SUDO,
-                    "login works, but sudo without a password does not" + redaction.aside(exited.err()),
+                    "login works, but sudo without a password does not" + redaction.quoteInParens(exited.err()),
                     "Let " + link.user() + " run sudo without a password there (a file in /etc/sudoers.d).");
         }
         if (report.has("lacks")) {
@@ -227,7 +227,7 @@ final class Look {
         if (report.has("unanswered")) {
             return new Unseen(
                     Obstacle.OTHER,
-                    "systemd does not answer there" + redaction.aside(report.text("unanswered")),
+                    "systemd does not answer there" + redaction.quoteInParens(report.text("unanswered")),
                     "Check that systemd and D-Bus run on " + host + ": `systemctl status dbus`.");
         }
         if (HostReading.isGarbled(report) || (!report.has("end") && exited.status() == 0)) {
@@ -236,7 +236,7 @@ final class Look {
         if (!report.has("end")) {
             return new Unseen(
                     Obstacle.TIMEOUT,
-                    "inspecting it timed out" + redaction.aside(exited.err()),
+                    "inspecting it timed out" + redaction.quoteInParens(exited.err()),
                     "Check the load on the host.");
         }
         var remembered = known.filter(program -> program.path().equals(report.text("program")))
@@ -272,7 +272,7 @@ final class Look {
         return symptoms.lastLines().isEmpty()
                 ? facts
                 : facts.with(symptoms.saying(
-                        redaction.lines(symptoms.lastLines().stream()).toList()));
+                        redaction.redactLines(symptoms.lastLines().stream()).toList()));
     }
 
     private Evidence evidence(Address host, long start) {

@@ -17,7 +17,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.WalResult;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 /// most eight commands at once on either; all methods may be called from any number of threads.
 public final class SshHosts implements HostPort, AutoCloseable {
     private final Clock clock;
-    private final Redaction redaction;
+    private final Redactor redaction;
     private final Look look;
     private final SharedSsh shared;
     private final Runnable leave;
@@ -46,13 +46,13 @@ public final class SshHosts implements HostPort, AutoCloseable {
     private final SshSettings settings;
     private final Map<Address, Integer> clientPorts;
 
-    /// Uses a [Redaction] that knows none of our own secrets.
+    /// Uses a [Redactor] that knows none of our own secrets.
     public SshHosts(SshSettings settings, Clock clock) {
-        this(settings, clock, new Redaction(), new SharedSsh(clock));
+        this(settings, clock, new Redactor(), new SharedSsh(clock));
     }
 
     /// All output from a host passes through `redaction`.
-    public SshHosts(SshSettings settings, Clock clock, Redaction redaction, SharedSsh shared) {
+    public SshHosts(SshSettings settings, Clock clock, Redactor redaction, SharedSsh shared) {
         this.shared = shared;
         this.leave = shared.join();
         this.clock = clock;

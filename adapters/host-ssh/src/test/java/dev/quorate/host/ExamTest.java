@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.PeerConnection;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class ExamTest {
     @Test
     void the_script_tells_the_disk_where_a_directory_would_be() throws Exception {
         var out = run("known=none; disk " + temporary.resolve("not/yet"));
-        assertThat(new ExamReading(Report.read(out), new Redaction())
+        assertThat(new ExamReading(Report.read(out), new Redactor())
                         .exam(Map.of())
                         .disks())
                 .extracting(HostExam.FileSystem::bytes, HostExam.FileSystem::readOnly)
@@ -96,7 +96,7 @@ final class ExamTest {
     private List<String> leftBehind(Path directory, String newestFirst) throws IOException {
         var log = Files.writeString(temporary.resolve("log"), newestFirst);
         var out = run("left_behind " + directory + " < " + log);
-        return new ExamReading(Report.read(out), new Redaction())
+        return new ExamReading(Report.read(out), new Redactor())
                 .exam(Map.of()).files().stream().map(HostExam.SizedFile::path).toList();
     }
 
@@ -211,6 +211,6 @@ final class ExamTest {
     }
 
     private static HostExam exam(String... pairs) {
-        return new ExamReading(Report.read(String.join("\0", pairs) + "\0"), new Redaction()).exam(Map.of());
+        return new ExamReading(Report.read(String.join("\0", pairs) + "\0"), new Redactor()).exam(Map.of());
     }
 }

@@ -8,20 +8,20 @@ final class InvisibleText {
     private InvisibleText() {}
 
     /// Returns the text without them, or the same string if it has none.
-    static String without(String text) {
+    static String strip(String text) {
         for (var at = 0; at < text.length(); at++) {
-            if (mayBe(text.charAt(at))) {
-                return stripped(text, at);
+            if (mayBeInvisible(text.charAt(at))) {
+                return stripFrom(text, at);
             }
         }
         return text;
     }
 
-    private static boolean mayBe(char c) {
+    private static boolean mayBeInvisible(char c) {
         return c < ' ' ? c == 0x1b : c > '~' && (isControl(c) || isFormat(c) || Character.isSurrogate(c));
     }
 
-    private static String stripped(String text, int from) {
+    private static String stripFrom(String text, int from) {
         var seen = new StringBuilder(text.length()).append(text, 0, from);
         for (var at = from; at < text.length(); ) {
             var after = AnsiSequences.skipSequence(text, at);

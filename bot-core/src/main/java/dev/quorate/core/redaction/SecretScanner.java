@@ -16,51 +16,51 @@ final class SecretScanner {
     private static final String WORD = DIGITS + UPPER + LOWER + "_-";
 
     /// Classes with a more specific name come first.
-    private static final List<Begin> NAMED = List.of(
-            new Begin("-", false, Keys::armored),
-            new Begin("P", true, Keys::putty),
-            new Begin("e", true, TokenShapes::jwt),
-            new Begin("xX", true, TokenShapes::slack),
-            new Begin("A", true, TokenShapes::aws),
-            new Begin("MNO", true, TokenShapes::discord),
-            new Begin(":", false, UrlSecrets::userInfo),
-            new Begin("/", false, UrlSecrets::path),
-            new Begin("dD", true, UrlSecrets::discovery),
-            new Begin("bB", true, Assignments::header),
-            new Begin(WORD, true, Assignments::named),
-            new Begin(".", false, Assignments::named),
-            new Begin(DIGITS + UPPER + LOWER, true, Base64Text::secret));
+    private static final List<Rule> NAMED = List.of(
+            new Rule("-", false, PrivateKeyBlocks::matchArmored),
+            new Rule("P", true, PrivateKeyBlocks::matchPutty),
+            new Rule("e", true, TokenPatterns::matchJwt),
+            new Rule("xX", true, TokenPatterns::matchSlack),
+            new Rule("A", true, TokenPatterns::matchAws),
+            new Rule("MNO", true, TokenPatterns::matchDiscord),
+            new Rule(":", false, UrlSecrets::matchUserInfo),
+            new Rule("/", false, UrlSecrets::matchPath),
+            new Rule("dD", true, UrlSecrets::matchDiscovery),
+            new Rule("bB", true, NamedSecrets::matchAuthHeader),
+            new Rule(WORD, true, NamedSecrets::matchAssignment),
+            new Rule(".", false, NamedSecrets::matchAssignment),
+            new Rule(DIGITS + UPPER + LOWER, true, Base64Secrets::match));
 
-    private final Secret[][] atWords;
-    private final Secret[][] anywhere;
+    private final SecretPattern[][] atWords;
+    private final SecretPattern[][] anywhere;
 
-    private SecretScanner(List<Begin> begins) {
-        atWords = table(begins, true);
-        anywhere = table(begins, false);
+    private SecretScanner(List<Rule> begins) {
+        atWords = buildTable(begins, true);
+        anywhere = buildTable(begins, false);
     }
 
     /// - `with`: the characters that the secret may begin with
     /// - `isWord`: the secret can only begin at the start of a word
-    private record Begin(String with, boolean isWord, Secret secret) {}
+    private record Rule(String with, boolean isWord, SecretPattern secret) {}
 
-    static SecretScanner all() {
+    static SecretScanner withEntropy() {
         var begins = new ArrayList<>(NAMED);
-        begins.add(new Begin(WORD, true, Entropy::value));
-        begins.add(new Begin("+/", false, Entropy::value));
+        begins.add(new Rule(WORD, true, HighEntropySecrets::match));
+        begins.add(new Rule("+/", false, HighEntropySecrets::match));
         return new SecretScanner(begins);
     }
 
     /// Returns all classes except the one for values that merely look random.
-    static SecretScanner named() {
+    static SecretScanner withoutEntropy() {
         return new SecretScanner(NAMED);
     }
 
     /// Returns the first secret that begins at or after `from`.
-    Secret.@Nullable Span next(String text, int from) {
-        var wasWord = from > 0 && Scan.isTokenPart(text.charAt(from - 1));
+    SecretPattern.@Nullable Span findNext(String text, int from) {
+        var wasWord = from > 0 && TextScan.isTokenPart(text.charAt(from - 1));
         for (var at = from; at < text.length(); at++) {
             var c = text.charAt(at);
-            if (c == '[' && isMark(text, at)) {
+            if (c == '[' && isMarker(text, at)) {
                 at = text.indexOf(']', at);
                 wasWord = false;
                 continue;
@@ -69,11 +69,11 @@ final class SecretScanner {
                 wasWord = false;
                 continue;
             }
-            var begins = !wasWord || (at > 1 && Scan.isAfterEscape(text, at));
-            wasWord = Scan.isTokenPart(c);
-            var span = begins ? ask(atWords[c], text, at) : null;
+            var begins = !wasWord || (at > 1 && TextScan.isAfterEscape(text, at));
+            wasWord = TextScan.isTokenPart(c);
+            var span = begins ? matchAny(atWords[c], text, at) : null;
             if (span == null) {
-                span = ask(anywhere[c], text, at);
+                span = matchAny(anywhere[c], text, at);
             }
             if (span != null) {
                 return span;
@@ -83,18 +83,18 @@ final class SecretScanner {
     }
 
     /// Checks for an existing redaction marker. The `secret:` inside one is not the name of a secret.
-    private static boolean isMark(String text, int at) {
+    private static boolean isMarker(String text, int at) {
         if (!text.startsWith(HIDDEN, at)) {
             return false;
         }
-        var kind = Scan.skip(text, at + HIDDEN.length(), c -> LOWER.indexOf(c) >= 0 || DIGITS.indexOf(c) >= 0);
-        var digits = Scan.skip(text, kind + 1, c -> Character.digit(c, 16) >= 0);
-        return Scan.isAt(text, kind, ':') && digits == kind + 5 && Scan.isAt(text, digits, ']');
+        var kind = TextScan.skipWhile(text, at + HIDDEN.length(), c -> LOWER.indexOf(c) >= 0 || DIGITS.indexOf(c) >= 0);
+        var digits = TextScan.skipWhile(text, kind + 1, c -> Character.digit(c, 16) >= 0);
+        return TextScan.isAt(text, kind, ':') && digits == kind + 5 && TextScan.isAt(text, digits, ']');
     }
 
-    private static Secret.@Nullable Span ask(Secret[] secrets, String text, int at) {
+    private static SecretPattern.@Nullable Span matchAny(SecretPattern[] secrets, String text, int at) {
         for (var secret : secrets) {
-            var span = secret.at(text, at);
+            var span = secret.matchAt(text, at);
             if (span != null) {
                 return span;
             }
@@ -102,16 +102,16 @@ final class SecretScanner {
         return null;
     }
 
-    private static Secret[][] table(List<Begin> begins, boolean isWord) {
-        var table = new Secret[ASCII][];
+    private static SecretPattern[][] buildTable(List<Rule> begins, boolean isWord) {
+        var table = new SecretPattern[ASCII][];
         for (var c = 0; c < ASCII; c++) {
-            var own = new ArrayList<Secret>();
-            for (var begin : begins) {
-                if (begin.isWord() == isWord && begin.with().indexOf(c) >= 0) {
-                    own.add(begin.secret());
+            var own = new ArrayList<SecretPattern>();
+            for (var rule : begins) {
+                if (rule.isWord() == isWord && rule.with().indexOf(c) >= 0) {
+                    own.add(rule.secret());
                 }
             }
-            table[c] = own.toArray(Secret[]::new);
+            table[c] = own.toArray(SecretPattern[]::new);
         }
         return table;
     }

@@ -1,6 +1,6 @@
 package dev.quorate.core.redaction;
 
-import dev.quorate.core.redaction.Secret.Span;
+import dev.quorate.core.redaction.SecretPattern.Span;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,49 +29,49 @@ final class UrlSecrets {
 
     private UrlSecrets() {}
 
-    static @Nullable Span userInfo(String text, int at) {
-        var start = after(text, at, "://");
+    static @Nullable Span matchUserInfo(String text, int at) {
+        var start = skipPattern(text, at, "://");
         if (start < 0 || text.startsWith(SecretScanner.HIDDEN, start)) {
             return null;
         }
-        var end = Scan.skip(text, start, c -> c > ' ' && "/?#@\"'<>".indexOf(c) < 0);
-        return end > start && end - start <= LONGEST_USER_INFO && Scan.isAt(text, end, '@')
+        var end = TextScan.skipWhile(text, start, c -> c > ' ' && "/?#@\"'<>".indexOf(c) < 0);
+        return end > start && end - start <= LONGEST_USER_INFO && TextScan.isAt(text, end, '@')
                 ? new Span("userinfo", start, end)
                 : null;
     }
 
-    static @Nullable Span path(String text, int at) {
+    static @Nullable Span matchPath(String text, int at) {
         for (var path : PATHS) {
-            var start = after(text, at, path.getKey());
+            var start = skipPattern(text, at, path.getKey());
             if (start >= 0) {
-                return token(text, start, path.getValue());
+                return matchToken(text, start, path.getValue());
             }
         }
         return null;
     }
 
     /// Matches the public discovery service, with or without a scheme.
-    static @Nullable Span discovery(String text, int at) {
-        var start = after(text, at, DISCOVERY);
-        return start < 0 ? null : token(text, start, "discovery");
+    static @Nullable Span matchDiscovery(String text, int at) {
+        var start = skipPattern(text, at, DISCOVERY);
+        return start < 0 ? null : matchToken(text, start, "discovery");
     }
 
-    private static @Nullable Span token(String text, int start, String kind) {
+    private static @Nullable Span matchToken(String text, int start, String kind) {
         var slashes = kind.equals("webhook");
-        var end = Scan.skip(text, start, c -> Scan.isTokenPart(c) || (slashes && (c == '/' || c == '\\')));
+        var end = TextScan.skipWhile(text, start, c -> TextScan.isTokenPart(c) || (slashes && (c == '/' || c == '\\')));
         return end - start >= SHORTEST_TOKEN ? new Span(kind, start, end) : null;
     }
 
     /// Returns the index after the pattern, in which `*` matches digits, or -1 if it does not match.
-    private static int after(String text, int from, String pattern) {
+    private static int skipPattern(String text, int from, String pattern) {
         var at = from;
         for (var i = 0; i < pattern.length(); i++) {
             var wanted = pattern.charAt(i);
             if (wanted == '*') {
-                at = Scan.skip(text, at, c -> c >= '0' && c <= '9');
+                at = TextScan.skipWhile(text, at, c -> c >= '0' && c <= '9');
                 continue;
             }
-            if (wanted == '/' && Scan.isAt(text, at, '\\')) {
+            if (wanted == '/' && TextScan.isAt(text, at, '\\')) {
                 at++;
             }
             if (at >= text.length() || Character.toLowerCase(text.charAt(at)) != wanted) {

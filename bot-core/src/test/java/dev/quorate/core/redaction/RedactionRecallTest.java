@@ -26,8 +26,8 @@ final class RedactionRecallTest {
 
     private final SecretSamples planted = new SecretSamples(new Random(SEED));
     private final List<String> own = List.of("hunter2", planted.word(12), planted.word(40), "a \"quoted\" pass&phrase");
-    private final Redaction redaction = new Redaction();
-    private final KeyBlocks stream = new KeyBlocks(redaction);
+    private final Redactor redaction = new Redactor();
+    private final LineRedactor stream = new LineRedactor(redaction);
     private final EnumMap<Kind, Integer> all = new EnumMap<>(Kind.class);
     private final EnumMap<Kind, Integer> found = new EnumMap<>(Kind.class);
     private final List<String> real = RealLog.everybody();
@@ -36,7 +36,7 @@ final class RedactionRecallTest {
 
     @Test
     void planted_secrets_of_every_class_are_hidden_and_real_lines_pass() {
-        redaction.learn(own);
+        redaction.addSecrets(own);
         var kinds = Kind.values();
         for (var line = 0; line < LINES; ) {
             line += line % 10 == 0
@@ -56,7 +56,8 @@ final class RedactionRecallTest {
     /// Plants one secret and returns how many lines it took.
     private int secret(Kind kind) {
         var logged = planted.next(kind, own);
-        var shown = String.join("\n", logged.lines().stream().map(stream::next).toList());
+        var shown = String.join(
+                "\n", logged.lines().stream().map(stream::redactNext).toList());
         all.merge(kind, 1, Integer::sum);
         found.merge(kind, logged.secret().stream().noneMatch(shown::contains) ? 1 : 0, Integer::sum);
         return logged.lines().size();
@@ -65,7 +66,7 @@ final class RedactionRecallTest {
     private int real(int at) {
         var line = real.get(at % real.size());
         ordinary++;
-        wrong += stream.next(line).equals(line) ? 0 : 1;
+        wrong += stream.redactNext(line).equals(line) ? 0 : 1;
         return 1;
     }
 }

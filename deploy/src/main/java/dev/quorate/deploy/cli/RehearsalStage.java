@@ -12,7 +12,7 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.rehearsal.RehearsalCluster;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.watch.WatchSettings;
@@ -79,7 +79,7 @@ final class RehearsalStage implements AutoCloseable {
         var address = listener.map(open -> new WebPageAddress("http://127.0.0.1:" + open.port()));
         site = address.map(at -> new Site(
                 new Site.Settings(at, people, List.of(inventory), Optional.empty()),
-                new Site.Sources(engine.watch(), store.journal(), new PageTexts(store), new Redaction(), clock),
+                new Site.Sources(engine.watch(), store.journal(), new PageTexts(store), new Redactor(), clock),
                 new Sessions(clock)));
         console = new ConsoleChat(
                 new ConsoleChat.Settings(

@@ -18,7 +18,7 @@ import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -90,7 +90,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         try (var etcd = new EtcdByGeneration(found.access(), clock)) {
             return tell(List.of(new ConnectedCluster(
                     new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
-                    new RedactedEtcd(new StallAwareEtcdPort(etcd, clock), new Redaction()),
+                    new RedactedEtcd(new StallAwareEtcdPort(etcd, clock), new Redactor()),
                     new NoHosts(clock))));
         }
     }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.deploy.config.ClusterSettings;
 import java.util.List;
 
@@ -13,8 +13,8 @@ public interface Access {
     default void closeIdle() {}
 
     /// Hides the secrets that these connections use.
-    default Redaction redaction() {
-        return new Redaction();
+    default Redactor redaction() {
+        return new Redactor();
     }
 
     /// - `open`: the resources to close when the bot closes

@@ -3,18 +3,18 @@ package dev.quorate.deploy.wiring;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.pattern.CompositeConverter;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import org.slf4j.LoggerFactory;
 
 /// Implements `%hidden(...)` in our log pattern, which redacts secrets in our messages, those of libraries and
 /// exceptions. Hashes are kept, because a checkpoint in the log serves as a witness.
 public final class HiddenInLog extends CompositeConverter<ILoggingEvent> {
-    private static final String KEY = Redaction.class.getName();
+    private static final String KEY = Redactor.class.getName();
 
-    private final Redaction stranger = new Redaction();
+    private final Redactor stranger = new Redactor();
 
     /// Makes the log of this process hide what this redaction hides, our own secrets included.
-    static void by(Redaction redaction) {
+    static void by(Redactor redaction) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.putObject(KEY, redaction);
         }
@@ -22,7 +22,7 @@ public final class HiddenInLog extends CompositeConverter<ILoggingEvent> {
 
     @Override
     protected String transform(ILoggingEvent event, String text) {
-        var redaction = getContext().getObject(KEY) instanceof Redaction known ? known : stranger;
-        return redaction.hideButHashes(text);
+        var redaction = getContext().getObject(KEY) instanceof Redactor known ? known : stranger;
+        return redaction.redactExceptHashes(text);
     }
 }

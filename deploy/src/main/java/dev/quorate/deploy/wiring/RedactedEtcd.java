@@ -12,14 +12,14 @@ import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
 /// Redacts etcd's own messages, because they go on cards and into the record, and an error may quote the request.
 /// Member names, IDs and URLs stay unchanged, because plans are built from them.
-public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPort {
+public record RedactedEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPort {
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
         return hidden(etcd.observe(endpoint, deadline));
@@ -28,7 +28,7 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
     private EndpointView hidden(EndpointView view) {
         return switch (view) {
             case EndpointView.Silent(var url, var evidence, var kind, var why) ->
-                new EndpointView.Silent(url, evidence, kind, redaction.line(why));
+                new EndpointView.Silent(url, evidence, kind, redaction.redactLine(why));
             case EndpointView.Answered(var url, var evidence, var status, var reading) ->
                 new EndpointView.Answered(url, evidence, status, hidden(reading));
         };
@@ -48,8 +48,8 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
         var hash = etcd.hash(endpoint, revision, deadline);
         return switch (hash) {
-            case DataHash.Failed(var why) -> new DataHash.Failed(redaction.line(why));
-            case DataHash.Unable(var why) -> new DataHash.Unable(redaction.line(why));
+            case DataHash.Failed(var why) -> new DataHash.Failed(redaction.redactLine(why));
+            case DataHash.Unable(var why) -> new DataHash.Unable(redaction.redactLine(why));
             case DataHash.Hashed _, DataHash.Behind _, DataHash.Compacted _ -> hash;
         };
     }
@@ -67,7 +67,9 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
     @Override
     public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         var result = etcd.probeAdminRights(endpoint, deadline);
-        return result instanceof Probe.Result.Unmet(var why) ? new Probe.Result.Unmet(redaction.line(why)) : result;
+        return result instanceof Probe.Result.Unmet(var why)
+                ? new Probe.Result.Unmet(redaction.redactLine(why))
+                : result;
     }
 
     @Override
@@ -89,9 +91,9 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
         return switch (outcome) {
             // Its notes are our own text and need no redaction.
             case CallOutcome.Done done -> done;
-            case CallOutcome.Refused(var why) -> new CallOutcome.Refused(redaction.line(why));
-            case CallOutcome.NotNow(var why) -> new CallOutcome.NotNow(redaction.line(why));
-            case CallOutcome.Unknown(var why) -> new CallOutcome.Unknown(redaction.line(why));
+            case CallOutcome.Refused(var why) -> new CallOutcome.Refused(redaction.redactLine(why));
+            case CallOutcome.NotNow(var why) -> new CallOutcome.NotNow(redaction.redactLine(why));
+            case CallOutcome.Unknown(var why) -> new CallOutcome.Unknown(redaction.redactLine(why));
         };
     }
 
@@ -109,7 +111,7 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
         return switch (reading) {
             case EndpointView.Current current -> current;
             case EndpointView.NotCurrent(var why, var members) ->
-                new EndpointView.NotCurrent(redaction.line(why), members);
+                new EndpointView.NotCurrent(redaction.redactLine(why), members);
         };
     }
 }

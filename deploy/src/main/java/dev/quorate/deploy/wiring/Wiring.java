@@ -4,7 +4,7 @@ import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SshTunnelPort;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.ClusterSettings.Login;
@@ -27,14 +27,14 @@ import org.slf4j.LoggerFactory;
 
 /// Creates the connections to a cluster from its configuration, without opening them. `folder` is the bot's own, where
 /// snapshots are saved. All output from etcd and hosts passes through `redaction`.
-public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops loops, SharedSsh shared)
+public record Wiring(Path folder, Clock clock, Redactor redaction, EventLoops loops, SharedSsh shared)
         implements Access {
     private static final Logger LOG = LoggerFactory.getLogger(Wiring.class);
 
     /// Wires the bot with a redaction that knows our own secrets, also in our log.
     public static Wiring of(Configuration configuration, Clock clock) {
-        var redaction = new Redaction();
-        redaction.learn(OwnSecrets.of(configuration));
+        var redaction = new Redactor();
+        redaction.addSecrets(OwnSecrets.of(configuration));
         HiddenInLog.by(redaction);
         return new Wiring(configuration.store().folder(), clock, redaction, new EventLoops(), new SharedSsh(clock));
     }
@@ -90,7 +90,7 @@ public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops l
     private String secret(SecretFile file) {
         try {
             var secret = file.read();
-            redaction.learn(List.of(secret));
+            redaction.addSecrets(List.of(secret));
             return secret;
         } catch (IOException e) {
             LOG.warn("the secret {} cannot be read any more", file.path());

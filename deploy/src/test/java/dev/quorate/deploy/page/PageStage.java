@@ -17,7 +17,7 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.question.StatusHeadline;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -125,8 +125,8 @@ final class PageStage implements Board, AutoCloseable {
 
     /// As a reload does.
     void configure(People people, Optional<ProxyLogin> proxy, String url) {
-        var redaction = new Redaction();
-        redaction.learn(List.of(SECRET));
+        var redaction = new Redactor();
+        redaction.addSecrets(List.of(SECRET));
         var site = new Site(
                 new Site.Settings(new WebPageAddress(url), people, List.copyOf(inventories.values()), proxy),
                 new Site.Sources(this, store.journal(), new PageTexts(store), redaction, clock),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -47,7 +47,7 @@ final class BotTest {
                 new Wiring(
                         temporary,
                         new SystemClock(),
-                        new Redaction(),
+                        new Redactor(),
                         new EventLoops(),
                         new SharedSsh(new SystemClock())),
                 new SystemClock());

@@ -20,7 +20,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import java.nio.charset.StandardCharsets;
@@ -46,14 +46,14 @@ final class NothingSecretTest {
         var read = ConfigurationFile.read(files.file());
         var redaction = Wiring.of(read, new SystemClock()).redaction();
         for (var name : List.of("bot.key", "etcd-password", "id_ed25519", "slack-bot", "slack-app", "discord-token")) {
-            assertThat(redaction.line("it is <secret of " + name + ">")).matches("it is <\\[redacted:own:....]>");
+            assertThat(redaction.redactLine("it is <secret of " + name + ">")).matches("it is <\\[redacted:own:....]>");
         }
     }
 
     @Test
     void what_etcd_says_is_hidden_before_anybody_sees_it() {
-        var redaction = new Redaction();
-        redaction.learn(List.of("hunter2"));
+        var redaction = new Redactor();
+        redaction.addSecrets(List.of("hunter2"));
         var etcd = new RedactedEtcd(new Talkative("it knows hunter2 and http://root:pw@10.0.1.1:2379"), redaction);
         var deadline = Duration.ofSeconds(1);
         var call = new EtcdCall.Save("a.db");
@@ -65,10 +65,10 @@ final class NothingSecretTest {
 
     @Test
     void our_own_log_hides_secrets_also_in_exceptions_and_keeps_hashes() throws Exception {
-        var redaction = new Redaction();
-        redaction.learn(List.of("hunter2"));
+        var redaction = new Redactor();
+        redaction.addSecrets(List.of("hunter2"));
         var context = new LoggerContext();
-        context.putObject(Redaction.class.getName(), redaction);
+        context.putObject(Redactor.class.getName(), redaction);
         var configurator = new JoranConfigurator();
         configurator.setContext(context);
         configurator.doConfigure(HiddenInLog.class.getResource("/logback.xml"));

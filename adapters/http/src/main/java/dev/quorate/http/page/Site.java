@@ -8,7 +8,7 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
@@ -52,7 +52,7 @@ public final class Site {
     }
 
     /// What the pages are made from.
-    public record Sources(Board board, AuditRecord journal, RunTexts texts, Redaction redaction, Clock clock) {}
+    public record Sources(Board board, AuditRecord journal, RunTexts texts, Redactor redaction, Clock clock) {}
 
     /// A page that only says something.
     record Message(String title, List<Words> lines) {}
@@ -98,7 +98,7 @@ public final class Site {
 
     /// For a bot that does not lead. Its page keeps refreshing, so that an unattended display recovers.
     public static Routes standingBy() {
-        var templates = new Templates(new Veil(new Redaction()));
+        var templates = new Templates(new Veil(new Redactor()));
         Routes.Answer away = call -> retrying(
                 templates,
                 call,

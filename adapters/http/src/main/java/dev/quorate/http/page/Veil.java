@@ -1,12 +1,12 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.redaction.Redactor;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Masks secrets and units' environments in a text. The audit record keeps what etcd logs at its start and what
 /// people type, and the page may be on a shared display.
-record Veil(Redaction redaction) implements UnaryOperator<String> {
+record Veil(Redactor redaction) implements UnaryOperator<String> {
 
     /// `NAME=`, but not the `CN=` of a certificate, and etcd's JSON for the same. Nothing marks the end of a value, so
     /// the rest of the line goes with it.
@@ -16,7 +16,7 @@ record Veil(Redaction redaction) implements UnaryOperator<String> {
 
     @Override
     public String apply(String text) {
-        return redaction.hideButHashes(withoutVariables(text));
+        return redaction.redactExceptHashes(withoutVariables(text));
     }
 
     static String withoutVariables(String text) {

@@ -12,15 +12,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The secrets here are made up, each in the shape of its kind.
-final class RedactionTest {
+final class RedactorTest {
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";
 
-    private final Redaction redaction = new Redaction();
+    private final Redactor redaction = new Redactor();
 
     @Test
     void ordinary_lines_of_etcd_pass_untouched_but_for_the_discovery_token() {
         for (var line : RealLog.etcd()) {
-            var shown = redaction.line(line);
+            var shown = redaction.redactLine(line);
             assertThat(shown).doesNotContain(TOKEN);
             if (!line.contains(TOKEN)) {
                 assertThat(shown).isEqualTo(line);
@@ -52,7 +52,7 @@ final class RedactionTest {
                         + " SHA256:mLXD7cxPFS+gnGtbV+N6XU1xLc4Gb+iquldhwMu5wOc",
             })
     void ids_digests_and_talk_about_secrets_are_not_secrets(String line) {
-        assertThat(redaction.line(line)).isEqualTo(line);
+        assertThat(redaction.redactLine(line)).isEqualTo(line);
     }
 
     @ParameterizedTest
@@ -97,30 +97,31 @@ final class RedactionTest {
                 "random | seed=00112233445566778899aabbccddeeff0011223344 | 00112233445566778899aabbccddeeff0011223344",
             })
     void a_secret_is_hidden_and_its_kind_is_named(String kind, String line, String secret) {
-        var shown = redaction.line(line);
+        var shown = redaction.redactLine(line);
         assertThat(shown).doesNotContain(secret).contains("[redacted:" + kind + ":");
     }
 
     @Test
     void a_discord_token_is_hidden() {
         var token = "M".repeat(24) + ".Gabcde." + "a1B2".repeat(8);
-        assertThat(redaction.line("token is " + token)).isEqualTo("token is " + redaction.mark("discord", token));
+        assertThat(redaction.redactLine("token is " + token))
+                .isEqualTo("token is " + redaction.markerFor("discord", token));
     }
 
     @Test
     void equal_secrets_look_equal_within_a_process_and_different_in_another() {
-        assertThat(redaction.line("password=a password=a")).matches("password=(\\S+) password=\\1");
-        assertThat(redaction.mark("x", "a")).isNotEqualTo(redaction.mark("x", "b"));
-        var others = Stream.generate(Redaction::new)
+        assertThat(redaction.redactLine("password=a password=a")).matches("password=(\\S+) password=\\1");
+        assertThat(redaction.markerFor("x", "a")).isNotEqualTo(redaction.markerFor("x", "b"));
+        var others = Stream.generate(Redactor::new)
                 .limit(4)
-                .map(other -> other.mark("x", "a"))
+                .map(other -> other.markerFor("x", "a"))
                 .distinct();
         assertThat(others).hasSizeGreaterThan(1);
     }
 
     @Test
     void a_private_key_is_hidden_line_by_line_and_what_follows_is_shown() {
-        var blocks = new KeyBlocks(redaction);
+        var blocks = new LineRedactor(redaction);
         var shown = List.of(
                         "before",
                         "-----BEGIN OPENSSH PRIVATE KEY-----",
@@ -128,7 +129,7 @@ final class RedactionTest {
                         "-----END OPENSSH PRIVATE KEY-----",
                         "after")
                 .stream()
-                .map(blocks::next)
+                .map(blocks::redactNext)
                 .toList();
         assertThat(shown.getFirst()).isEqualTo("before");
         assertThat(shown.subList(1, 4)).allMatch(line -> line.startsWith("[redacted:key:"));
@@ -137,10 +138,10 @@ final class RedactionTest {
 
     @Test
     void a_key_of_PuTTY_and_one_of_SSH2_are_hidden_as_well() {
-        assertThat(redaction.lines(Stream.of("Private-Lines: 1", "bWFkZXVw", "Private-MAC: 0123", "after")))
+        assertThat(redaction.redactLines(Stream.of("Private-Lines: 1", "bWFkZXVw", "Private-MAC: 0123", "after")))
                 .noneMatch(line -> line.contains("bWFkZXVw") || line.contains("0123"))
                 .endsWith("after");
-        assertThat(redaction.lines(Stream.of(
+        assertThat(redaction.redactLines(Stream.of(
                         "---- BEGIN SSH2 ENCRYPTED PRIVATE KEY ----",
                         "bWFkZXVw",
                         "---- END SSH2 ENCRYPTED PRIVATE KEY ----",
@@ -151,36 +152,37 @@ final class RedactionTest {
 
     @Test
     void what_a_command_said_of_a_key_is_hidden_over_its_lines() {
-        assertThat(redaction.said("-----BEGIN RSA PRIVATE KEY-----\nbWFkZXVw\n-----END RSA PRIVATE KEY-----"))
+        assertThat(redaction.quoteStderr("-----BEGIN RSA PRIVATE KEY-----\nbWFkZXVw\n-----END RSA PRIVATE KEY-----"))
                 .doesNotContain("bWFkZXVw");
     }
 
     @Test
     void a_certificate_is_no_key() {
         var lines = List.of("-----BEGIN CERTIFICATE-----", "bWFkZXVw", "-----END CERTIFICATE-----");
-        assertThat(redaction.lines(lines.stream())).containsExactlyElementsOf(lines);
+        assertThat(redaction.redactLines(lines.stream())).containsExactlyElementsOf(lines);
     }
 
     @Test
     void colors_and_invisible_characters_do_not_keep_a_secret_from_being_seen() {
-        assertThat(redaction.line("\u001b[32mpassword\u001b[0m=\u001b[1mhunter2"))
+        assertThat(redaction.redactLine("\u001b[32mpassword\u001b[0m=\u001b[1mhunter2"))
                 .doesNotContain("hunter2");
-        assertThat(redaction.line("AKIA\u200bMADEUPMADEUP0000")).startsWith("[redacted:aws:");
+        assertThat(redaction.redactLine("AKIA\u200bMADEUPMADEUP0000")).startsWith("[redacted:aws:");
     }
 
     @Test
     void what_is_hidden_stays_as_it_is() {
         for (var line :
                 List.of("password=hunter2", "http://a:b@c/", "x [password] secret: hunter2", "Bearer A1b2c3d4e5")) {
-            var once = redaction.line(line);
+            var once = redaction.redactLine(line);
             assertThat(once).contains("[redacted:");
-            assertThat(redaction.line(once)).isEqualTo(once);
+            assertThat(redaction.redactLine(once)).isEqualTo(once);
         }
     }
 
     @Test
     void a_private_key_in_one_line_is_hidden() {
-        assertThat(redaction.line("a -----BEGIN RSA PRIVATE KEY-----\\nbWFkZXVw\\n-----END RSA PRIVATE KEY----- b"))
+        assertThat(redaction.redactLine(
+                        "a -----BEGIN RSA PRIVATE KEY-----\\nbWFkZXVw\\n-----END RSA PRIVATE KEY----- b"))
                 .doesNotContain("bWFkZXVw")
                 .startsWith("a [redacted:key:")
                 .endsWith("] b");
@@ -188,7 +190,7 @@ final class RedactionTest {
 
     @Test
     void control_characters_become_visible() {
-        assertThat(redaction.line("a\u001b[31mb\u202ec")).isEqualTo("a\\u{1b}[31mb\\u{202e}c");
+        assertThat(redaction.redactLine("a\u001b[31mb\u202ec")).isEqualTo("a\\u{1b}[31mb\\u{202e}c");
     }
 
     @ParameterizedTest
@@ -219,7 +221,7 @@ final class RedactionTest {
     void hostile_text_costs_no_more_than_its_length(String unit) {
         var text = unit.repeat(200_000 / unit.length());
         var start = cpuTime();
-        assertThat(redaction.hide(text)).isNotNull();
+        assertThat(redaction.redact(text)).isNotNull();
         assertThat(Duration.ofNanos(cpuTime() - start)).isLessThan(Duration.ofSeconds(3));
     }
 

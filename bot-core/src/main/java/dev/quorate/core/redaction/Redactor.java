@@ -1,7 +1,7 @@
 package dev.quorate.core.redaction;
 
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.redaction.Secret.Span;
+import dev.quorate.core.redaction.SecretPattern.Span;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Our own secrets are found by value, all others by their shape. Text that is already redacted passes through
 /// unchanged. Thread-safe.
-public final class Redaction {
+public final class Redactor {
     private static final int LONGEST_QUOTE = 300;
     private static final int MOST_LINES = 3;
 
     private final SecretKeySpec key;
-    private final SecretScanner all = SecretScanner.all();
-    private final SecretScanner shapes = SecretScanner.named();
-    private volatile Literals own = Literals.NONE;
+    private final SecretScanner all = SecretScanner.withEntropy();
+    private final SecretScanner shapes = SecretScanner.withoutEntropy();
+    private volatile KnownSecretMatcher own = KnownSecretMatcher.NONE;
 
-    public Redaction() {
+    public Redactor() {
         var random = new byte[32];
         new SecureRandom().nextBytes(random);
         key = new SecretKeySpec(random, "HmacSHA256");
@@ -37,24 +37,24 @@ public final class Redaction {
 
     /// Hides these secrets from now on: plain, in base64, in a URL and in JSON. Each line of a secret counts as
     /// a secret.
-    public synchronized void learn(Collection<String> secrets) {
-        own = own.with(secrets);
+    public synchronized void addSecrets(Collection<String> secrets) {
+        own = own.withSecrets(secrets);
     }
 
     /// Redacts one line and escapes it for terminals and chats.
-    public String line(String text) {
-        return TextEscaper.escapeLine(hideUnseen(text));
+    public String redactLine(String text) {
+        return TextEscaper.escapeLine(redactIgnoringAnsi(text));
     }
 
     /// Redacts consecutive lines together, so that a key that spans several is hidden in each.
-    public Stream<String> lines(Stream<String> lines) {
-        var blocks = new KeyBlocks(this);
-        return lines.sequential().map(blocks::next);
+    public Stream<String> redactLines(Stream<String> lines) {
+        var blocks = new LineRedactor(this);
+        return lines.sequential().map(blocks::redactNext);
     }
 
     /// Redacts a command's stderr and shortens it to fit one sentence, without the final period.
-    public String said(String text) {
-        var said = lines(text.lines())
+    public String quoteStderr(String text) {
+        var said = redactLines(text.lines())
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .limit(MOST_LINES)
@@ -64,29 +64,29 @@ public final class Redaction {
     }
 
     /// Quotes stderr in parentheses, to follow a clause, or an empty string if there was no output.
-    public String aside(String text) {
-        var said = said(text);
+    public String quoteInParens(String text) {
+        var said = quoteStderr(text);
         return said.isEmpty() ? "" : " (" + said + ")";
     }
 
     /// Redacts text of any number of lines and changes nothing else in it.
-    public String hide(String text) {
-        return hide(text, all);
+    public String redact(String text) {
+        return redact(text, all);
     }
 
     /// Redacts our own text, in which a long random value is a hash and is kept.
-    public String hideButHashes(String text) {
-        return hide(text, shapes);
+    public String redactExceptHashes(String text) {
+        return redact(text, shapes);
     }
 
-    private String hide(String text, SecretScanner scanner) {
+    private String redact(String text, SecretScanner scanner) {
         var known = own;
-        var safe = known.isIn(text) ? known.hidden(text, this) : text;
-        var found = scanner.next(safe, 0);
-        return found == null ? safe : hidden(safe, scanner, found);
+        var safe = known.occursIn(text) ? known.redact(text, this) : text;
+        var found = scanner.findNext(safe, 0);
+        return found == null ? safe : replaceSpans(safe, scanner, found);
     }
 
-    String mark(String kind, String secret) {
+    String markerFor(String kind, String secret) {
         try {
             var mac = Mac.getInstance("HmacSHA256");
             mac.init(key);
@@ -98,17 +98,18 @@ public final class Redaction {
     }
 
     /// Also finds secrets that are interrupted by color codes or invisible characters.
-    private String hideUnseen(String text) {
-        var seen = InvisibleText.without(text);
-        var safe = hide(seen);
-        return safe.equals(seen) ? hide(text) : safe;
+    private String redactIgnoringAnsi(String text) {
+        var seen = InvisibleText.strip(text);
+        var safe = redact(seen);
+        return safe.equals(seen) ? redact(text) : safe;
     }
 
-    private String hidden(String text, SecretScanner scanner, Span first) {
+    private String replaceSpans(String text, SecretScanner scanner, Span first) {
         var out = new StringBuilder(text.length());
         var at = 0;
-        for (@Nullable Span found = first; found != null; found = scanner.next(text, at)) {
-            out.append(text, at, found.start()).append(mark(found.kind(), text.substring(found.start(), found.end())));
+        for (@Nullable Span found = first; found != null; found = scanner.findNext(text, at)) {
+            out.append(text, at, found.start())
+                    .append(markerFor(found.kind(), text.substring(found.start(), found.end())));
             at = found.end();
         }
         return out.append(text, at, text.length()).toString();

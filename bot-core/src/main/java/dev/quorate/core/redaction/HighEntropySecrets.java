@@ -1,6 +1,6 @@
 package dev.quorate.core.redaction;
 
-import dev.quorate.core.redaction.Secret.Span;
+import dev.quorate.core.redaction.SecretPattern.Span;
 import java.util.HashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Finds long random-looking values after `=` or `:`. Ids are not secrets unless their name speaks of a key. A member
 /// id has 16 hex digits. A machine id has 32, as has a member's name on Container Linux. Longer values and base64 are
 /// spared if their name says that they are a digest.
-final class Entropy {
+final class HighEntropySecrets {
     private static final int SHORTEST = 32;
     private static final int LONGEST = 4096;
     private static final int MACHINE_ID = 32;
@@ -24,21 +24,21 @@ final class Entropy {
     private static final List<String> DIGESTS_IN_BASE64 = List.of("sha", "digest", "fingerprint", "checksum");
     private static final List<String> KEYS = List.of("key", "auth", "sig", "cookie", "session");
 
-    private Entropy() {}
+    private HighEntropySecrets() {}
 
-    static @Nullable Span value(String text, int at) {
-        if (at == 0 || isPart(text.charAt(at - 1))) {
+    static @Nullable Span match(String text, int at) {
+        if (at == 0 || isValueChar(text.charAt(at - 1))) {
             return null;
         }
-        var sign = signBefore(text, at);
+        var sign = findSignBefore(text, at);
         if (sign < 0) {
             return null;
         }
-        var end = Scan.skip(text, at, Entropy::isPart);
+        var end = TextScan.skipWhile(text, at, HighEntropySecrets::isValueChar);
         return end - at >= SHORTEST
                         && end - at <= LONGEST
-                        && looksRandom(text.substring(at, end), nameBefore(text, sign))
-                ? new Span("random", at, Scan.skip(text, end, c -> c == '='))
+                        && looksRandom(text.substring(at, end), readNameBefore(text, sign))
+                ? new Span("random", at, TextScan.skipWhile(text, end, c -> c == '='))
                 : null;
     }
 
@@ -56,8 +56,8 @@ final class Entropy {
             return false;
         }
         return (lower && upper)
-                ? bits(value) >= BITS_OF_MIXED_CASE
-                : isOneWord(value) && bits(value) >= BITS_OF_ONE_CASE;
+                ? entropyBits(value) >= BITS_OF_MIXED_CASE
+                : isOneWord(value) && entropyBits(value) >= BITS_OF_ONE_CASE;
     }
 
     /// A value in base64 may begin with a slash as well.
@@ -68,7 +68,7 @@ final class Entropy {
 
     /// Ordinary names consist of several words with separators between them.
     private static boolean isOneWord(String value) {
-        return value.chars().filter(c -> !Scan.isAlphanumeric(c)).count() <= 2;
+        return value.chars().filter(c -> !TextScan.isAlphanumeric(c)).count() <= 2;
     }
 
     private static boolean isAllDigits(String value) {
@@ -76,7 +76,7 @@ final class Entropy {
     }
 
     /// Returns the Shannon entropy in bits per character.
-    private static double bits(String value) {
+    private static double entropyBits(String value) {
         var counts = new HashMap<Integer, Integer>();
         value.chars().forEach(c -> counts.merge(c, 1, Integer::sum));
         return counts.values().stream()
@@ -86,7 +86,7 @@ final class Entropy {
     }
 
     /// Finds the `=` or `:` before the value. Only quotes and a blank may come between them.
-    private static int signBefore(String text, int at) {
+    private static int findSignBefore(String text, int at) {
         for (var i = at - 1; i >= 0 && i >= at - 4; i--) {
             var c = text.charAt(i);
             if (c == '=' || c == ':') {
@@ -99,19 +99,19 @@ final class Entropy {
         return -1;
     }
 
-    private static String nameBefore(String text, int sign) {
+    private static String readNameBefore(String text, int sign) {
         var end = sign;
-        while (end > 0 && !Scan.isTokenPart(text.charAt(end - 1)) && sign - end < 3) {
+        while (end > 0 && !TextScan.isTokenPart(text.charAt(end - 1)) && sign - end < 3) {
             end--;
         }
         var start = end;
-        while (start > 0 && end - start < 64 && Scan.isTokenPart(text.charAt(start - 1))) {
+        while (start > 0 && end - start < 64 && TextScan.isTokenPart(text.charAt(start - 1))) {
             start--;
         }
-        return Scan.plain(text.substring(start, end));
+        return TextScan.normalizeName(text.substring(start, end));
     }
 
-    private static boolean isPart(int c) {
-        return Scan.isTokenPart(c) || c == '+' || c == '/';
+    private static boolean isValueChar(int c) {
+        return TextScan.isTokenPart(c) || c == '+' || c == '/';
     }
 }

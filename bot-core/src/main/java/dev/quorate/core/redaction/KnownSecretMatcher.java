@@ -13,8 +13,8 @@ import java.util.function.BinaryOperator;
 
 /// Finds our own secrets by their exact values. One pass (Aho and Corasick, 1975) searches for the first characters of
 /// all of them, and each candidate is then compared in full.
-final class Literals {
-    static final Literals NONE = new Literals(Map.of());
+final class KnownSecretMatcher {
+    static final KnownSecretMatcher NONE = new KnownSecretMatcher(Map.of());
 
     private static final int HEAD = 12;
     private static final int ASCII = 128;
@@ -28,28 +28,30 @@ final class Literals {
     private final List<List<String>> ends = new ArrayList<>();
     private int width = 1;
 
-    private Literals(Map<String, String> forms) {
+    private KnownSecretMatcher(Map<String, String> forms) {
         this.forms = forms;
-        forms.keySet().stream().map(Literals::head).forEach(head -> head.chars().forEach(this::number));
-        node();
+        forms.keySet().stream()
+                .map(KnownSecretMatcher::prefixOf)
+                .forEach(head -> head.chars().forEach(this::assignSymbol));
+        addNode();
         forms.keySet().forEach(this::addToTrie);
-        connect();
+        addFailureLinks();
     }
 
-    Literals with(Collection<String> secrets) {
+    KnownSecretMatcher withSecrets(Collection<String> secrets) {
         var all = new LinkedHashMap<>(forms);
-        secrets.forEach(secret -> EncodedForms.of(secret).forEach(all::putIfAbsent));
-        return all.size() == forms.size() ? this : new Literals(all);
+        secrets.forEach(secret -> SecretEncodings.of(secret).forEach(all::putIfAbsent));
+        return all.size() == forms.size() ? this : new KnownSecretMatcher(all);
     }
 
-    boolean isIn(String text) {
+    boolean occursIn(String text) {
         if (forms.isEmpty()) {
             return false;
         }
         var at = 0;
         for (var state = 0; at < text.length(); at++) {
-            state = next.get(state)[symbol(text.charAt(at))];
-            if (!ends.get(state).isEmpty() && !found(text, at + 1, state).isEmpty()) {
+            state = next.get(state)[symbolOf(text.charAt(at))];
+            if (!ends.get(state).isEmpty() && !findFormsAt(text, at + 1, state).isEmpty()) {
                 return true;
             }
         }
@@ -57,14 +59,14 @@ final class Literals {
     }
 
     /// Replaces each stretch of text covered by one or more secrets with one marker, that of the first secret.
-    String hidden(String text, Redaction redaction) {
+    String redact(String text, Redactor redaction) {
         var out = new StringBuilder(text.length());
         var done = 0;
-        for (var match : longestByStart(text).entrySet()) {
+        for (var match : findLongestMatches(text).entrySet()) {
             int start = match.getKey();
             var form = match.getValue();
             if (start >= done) {
-                out.append(text, done, start).append(redaction.mark("own", forms.getOrDefault(form, form)));
+                out.append(text, done, start).append(redaction.markerFor("own", forms.getOrDefault(form, form)));
             }
             done = Math.max(done, start + form.length());
         }
@@ -72,40 +74,40 @@ final class Literals {
     }
 
     /// The automaton finds a short secret before a longer one that contains it, so the matches are sorted.
-    private SortedMap<Integer, String> longestByStart(String text) {
+    private SortedMap<Integer, String> findLongestMatches(String text) {
         var matches = new TreeMap<Integer, String>();
         var state = 0;
         for (var at = 0; at < text.length(); at++) {
-            state = next.get(state)[symbol(text.charAt(at))];
-            for (var form : ends.get(state).isEmpty() ? List.<String>of() : found(text, at + 1, state)) {
-                matches.merge(at + 1 - head(form).length(), form, LONGER);
+            state = next.get(state)[symbolOf(text.charAt(at))];
+            for (var form : ends.get(state).isEmpty() ? List.<String>of() : findFormsAt(text, at + 1, state)) {
+                matches.merge(at + 1 - prefixOf(form).length(), form, LONGER);
             }
         }
         return matches;
     }
 
-    private List<String> found(String text, int end, int state) {
+    private List<String> findFormsAt(String text, int end, int state) {
         return ends.get(state).stream()
-                .filter(form -> text.startsWith(form, end - head(form).length()))
+                .filter(form -> text.startsWith(form, end - prefixOf(form).length()))
                 .toList();
     }
 
-    private static String head(String form) {
+    private static String prefixOf(String form) {
         return form.substring(0, Math.min(HEAD, form.length()));
     }
 
     /// Outside ASCII, two characters may share a symbol; the full comparison tells them apart.
-    private int symbol(int c) {
+    private int symbolOf(int c) {
         return symbols[c & (ASCII - 1)];
     }
 
-    private void number(int c) {
-        if (symbol(c) == 0) {
+    private void assignSymbol(int c) {
+        if (symbolOf(c) == 0) {
             symbols[c & (ASCII - 1)] = width++;
         }
     }
 
-    private int node() {
+    private int addNode() {
         next.add(new int[width]);
         ends.add(new ArrayList<>());
         return next.size() - 1;
@@ -113,18 +115,18 @@ final class Literals {
 
     private void addToTrie(String form) {
         var state = 0;
-        for (var c : head(form).toCharArray()) {
+        for (var c : prefixOf(form).toCharArray()) {
             var along = next.get(state);
-            if (along[symbol(c)] == 0) {
-                along[symbol(c)] = node();
+            if (along[symbolOf(c)] == 0) {
+                along[symbolOf(c)] = addNode();
             }
-            state = along[symbol(c)];
+            state = along[symbolOf(c)];
         }
         ends.get(state).add(form);
     }
 
     /// Adds the failure links: a missing transition continues from the longest suffix that begins another form.
-    private void connect() {
+    private void addFailureLinks() {
         var shorter = new int[next.size()];
         var waiting = new ArrayDeque<Integer>();
         for (var child : next.get(0)) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The forms in which one of our secrets may reappear: verbatim, in JSON, in a URL, or inside base64 data.
-final class EncodedForms {
+final class SecretEncodings {
     /// Redacting a shorter secret would hide half of every log.
     private static final int SHORTEST = 6;
 
@@ -18,7 +18,7 @@ final class EncodedForms {
     /// The minimum length for a line of a key.
     private static final int SHORTEST_LINE = 16;
 
-    private EncodedForms() {}
+    private SecretEncodings() {}
 
     /// Maps each form to its secret. In a multi-line text each line is a secret, except the lines that name the type
     /// of the text.
@@ -26,7 +26,7 @@ final class EncodedForms {
         var lines = secret.strip().lines().map(String::strip).toList();
         var forms = new LinkedHashMap<String, String>();
         if (lines.size() == 1 && lines.getFirst().length() >= SHORTEST) {
-            add(lines.getFirst(), forms);
+            addEncodings(lines.getFirst(), forms);
         } else if (lines.size() > 1) {
             lines.stream()
                     .filter(line -> line.length() >= SHORTEST_LINE && !line.startsWith("----"))
@@ -35,7 +35,7 @@ final class EncodedForms {
         return forms;
     }
 
-    private static void add(String secret, Map<String, String> forms) {
+    private static void addEncodings(String secret, Map<String, String> forms) {
         forms.put(secret, secret);
         forms.putIfAbsent(secret.replace("\\", "\\\\").replace("\"", "\\\""), secret);
         forms.putIfAbsent(secret.replace("&", "\\u0026").replace("<", "\\u003c").replace(">", "\\u003e"), secret);
@@ -44,7 +44,7 @@ final class EncodedForms {
         forms.putIfAbsent(inUrl.replace("+", "%20"), secret);
         for (var before = 0; before < 3; before++) {
             for (var encoder : List.of(Base64.getEncoder(), Base64.getUrlEncoder())) {
-                var encoded = encoded(secret, before, encoder);
+                var encoded = encodeAtOffset(secret, before, encoder);
                 if (encoded.length() >= SHORTEST_ENCODED) {
                     forms.putIfAbsent(encoded, secret);
                 }
@@ -54,7 +54,7 @@ final class EncodedForms {
 
     /// Encodes the secret at offset `before` in a group of three bytes. It leaves out the characters that
     /// depend on neighboring bytes.
-    private static String encoded(String secret, int before, Base64.Encoder encoder) {
+    private static String encodeAtOffset(String secret, int before, Base64.Encoder encoder) {
         var own = secret.getBytes(StandardCharsets.UTF_8);
         var bytes = new byte[before + own.length];
         System.arraycopy(own, 0, bytes, before, own.length);

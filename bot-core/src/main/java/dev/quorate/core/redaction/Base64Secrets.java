@@ -1,52 +1,52 @@
 package dev.quorate.core.redaction;
 
-import dev.quorate.core.redaction.Secret.Span;
+import dev.quorate.core.redaction.SecretPattern.Span;
 import org.jspecify.annotations.Nullable;
 
 /// Finds base64 words that decode to plain text with a secret in it: a Kubernetes secret, a header, a dump. Decodes
 /// only once: doubly encoded data does not look like text after the first decoding.
-final class Base64Text {
+final class Base64Secrets {
     /// Enough for `password=x` and little more.
     private static final int SHORTEST = 16;
 
-    private static final SecretScanner INSIDE = SecretScanner.all();
+    private static final SecretScanner INSIDE = SecretScanner.withEntropy();
 
-    private Base64Text() {}
+    private Base64Secrets() {}
 
-    static @Nullable Span secret(String text, int at) {
+    static @Nullable Span match(String text, int at) {
         // The first characters rule out nearly every word.
-        if (!isText(text, at) || (at > 0 && isDigit(text.charAt(at - 1)) && !Scan.isAfterEscape(text, at))) {
+        if (!startsAsText(text, at) || (at > 0 && isDigit(text.charAt(at - 1)) && !TextScan.isAfterEscape(text, at))) {
             return null;
         }
-        var end = Scan.skip(text, at, Base64Text::isDigit);
+        var end = TextScan.skipWhile(text, at, Base64Secrets::isDigit);
         if (end - at < SHORTEST) {
             return null;
         }
-        var decoded = decoded(text, at, end);
-        return decoded != null && INSIDE.next(decoded, 0) != null
-                ? new Span("base64", at, Scan.skip(text, end, c -> c == '='))
+        var decoded = decodeText(text, at, end);
+        return decoded != null && INSIDE.findNext(decoded, 0) != null
+                ? new Span("base64", at, TextScan.skipWhile(text, end, c -> c == '='))
                 : null;
     }
 
     /// Checks whether the first four characters decode to three characters of plain text.
-    private static boolean isText(String text, int at) {
+    private static boolean startsAsText(String text, int at) {
         if (at + SHORTEST > text.length()) {
             return false;
         }
         var bits = 0;
         for (var i = at; i < at + 4; i++) {
-            bits = (bits << 6) | digit(text.charAt(i));
+            bits = (bits << 6) | digitValue(text.charAt(i));
         }
-        return bits >= 0 && isPlain(bits >> 16) && isPlain((bits >> 8) & 0xff) && isPlain(bits & 0xff);
+        return bits >= 0 && isPrintable(bits >> 16) && isPrintable((bits >> 8) & 0xff) && isPrintable(bits & 0xff);
     }
 
     /// Returns null if the word does not decode to plain text.
-    private static @Nullable String decoded(String text, int from, int to) {
+    private static @Nullable String decodeText(String text, int from, int to) {
         var plain = new StringBuilder((to - from) * 3 / 4);
         var bits = 0;
         var count = 0;
         for (var at = from; at < to; at++) {
-            var digit = digit(text.charAt(at));
+            var digit = digitValue(text.charAt(at));
             if (digit < 0) {
                 return null;
             }
@@ -55,7 +55,7 @@ final class Base64Text {
             if (count >= 8) {
                 count -= 8;
                 var c = (bits >> count) & 0xff;
-                if (!isPlain(c)) {
+                if (!isPrintable(c)) {
                     return null;
                 }
                 plain.append((char) c);
@@ -64,16 +64,16 @@ final class Base64Text {
         return plain.toString();
     }
 
-    private static boolean isPlain(int c) {
+    private static boolean isPrintable(int c) {
         return (c >= ' ' && c <= '~') || c == '\n' || c == '\r' || c == '\t';
     }
 
     private static boolean isDigit(int c) {
-        return digit(c) >= 0;
+        return digitValue(c) >= 0;
     }
 
     /// Returns the character's value in the standard or the URL-safe alphabet.
-    private static int digit(int c) {
+    private static int digitValue(int c) {
         if (c >= 'A' && c <= 'Z') {
             return c - 'A';
         }

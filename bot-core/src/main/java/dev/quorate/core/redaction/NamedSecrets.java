@@ -1,11 +1,11 @@
 package dev.quorate.core.redaction;
 
-import dev.quorate.core.redaction.Secret.Span;
+import dev.quorate.core.redaction.SecretPattern.Span;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Finds secrets by the name in front of them: `password=...`, `"token":"..."`, `Authorization: Bearer ...`.
-final class Assignments {
+final class NamedSecrets {
     private static final List<String> SECRET_NAMES = List.of(
             "password",
             "passwd",
@@ -31,81 +31,81 @@ final class Assignments {
             List.of("true", "false", "null", "nil", "none", "redacted", "simple", "");
     private static final int SHORTEST_TOKEN = 8;
 
-    private Assignments() {}
+    private NamedSecrets() {}
 
     /// Finds `Bearer TOKEN` and `Basic BASE64` even without the header name, but not "basic authentication failed".
-    static @Nullable Span header(String text, int at) {
-        var length = Scan.continues(text, at, "bearer") ? 6 : Scan.continues(text, at, "basic") ? 5 : 0;
-        var start = length == 0 ? 0 : Scan.skip(text, at + length, Scan::isBlank);
+    static @Nullable Span matchAuthHeader(String text, int at) {
+        var length = TextScan.matchesAt(text, at, "bearer") ? 6 : TextScan.matchesAt(text, at, "basic") ? 5 : 0;
+        var start = length == 0 ? 0 : TextScan.skipWhile(text, at + length, TextScan::isBlank);
         if (length == 0 || start == at + length) {
             return null;
         }
-        var end = Scan.skip(text, start, c -> Scan.isTokenPart(c) || "+/=.~".indexOf(c) >= 0);
+        var end = TextScan.skipWhile(text, start, c -> TextScan.isTokenPart(c) || "+/=.~".indexOf(c) >= 0);
         var token = text.substring(start, end);
         return token.length() >= SHORTEST_TOKEN && !isProse(token)
                 ? new Span(length == 6 ? "bearer" : "basic", start, end)
                 : null;
     }
 
-    static @Nullable Span named(String text, int at) {
-        if (at > 0 && isNamePart(text.charAt(at - 1)) && !Scan.isAfterEscape(text, at)) {
+    static @Nullable Span matchAssignment(String text, int at) {
+        if (at > 0 && isNamePart(text.charAt(at - 1)) && !TextScan.isAfterEscape(text, at)) {
             return null;
         }
-        var nameEnd = Scan.skip(text, at, Assignments::isNamePart);
-        var start = valueStart(text, nameEnd, text.startsWith("--", at));
-        if (start < 0 || text.startsWith(SecretScanner.HIDDEN, start) || !isSecret(text, at, nameEnd)) {
+        var nameEnd = TextScan.skipWhile(text, at, NamedSecrets::isNamePart);
+        var start = findValueStart(text, nameEnd, text.startsWith("--", at));
+        if (start < 0 || text.startsWith(SecretScanner.HIDDEN, start) || !isSecretName(text, at, nameEnd)) {
             return null;
         }
-        var end = valueEnd(text, start);
-        return end > start && !NO_SECRETS.contains(Scan.plain(text.substring(start, end)))
+        var end = findValueEnd(text, start);
+        return end > start && !NO_SECRETS.contains(TextScan.normalizeName(text.substring(start, end)))
                 ? new Span("secret", start, end)
                 : null;
     }
 
-    private static boolean isSecret(String text, int at, int end) {
-        var plain = Scan.plain(text.substring(at, end));
+    private static boolean isSecretName(String text, int at, int end) {
+        var plain = TextScan.normalizeName(text.substring(at, end));
         return plain.equals("key")
-                ? WORDS_BEFORE_KEY.stream().anyMatch(word -> Scan.continues(text, at - word.length(), word))
+                ? WORDS_BEFORE_KEY.stream().anyMatch(word -> TextScan.matchesAt(text, at - word.length(), word))
                 : SECRET_NAMES.stream().anyMatch(plain::contains)
                         && HARMLESS_ENDS.stream().noneMatch(plain::endsWith);
     }
 
     /// Returns where the value starts: after `=`, `:` or `=>`, skipping quotes, blanks and a list's `[`. A blank alone
     /// separates only a command-line flag. A redaction marker also begins with `[`, which is not skipped.
-    private static int valueStart(String text, int nameEnd, boolean flag) {
-        var at = Scan.skip(text, nameEnd, c -> Scan.isBlank(c) || isQuote(c));
+    private static int findValueStart(String text, int nameEnd, boolean flag) {
+        var at = TextScan.skipWhile(text, nameEnd, c -> TextScan.isBlank(c) || isQuote(c));
         if (at < text.length() && (text.charAt(at) == '=' || text.charAt(at) == ':')) {
-            var start = quoted(text, Scan.skip(text, at, c -> c == '=' || c == ':' || c == '>'));
-            return Scan.isAt(text, start, '[') && !text.startsWith(SecretScanner.HIDDEN, start)
-                    ? quoted(text, start + 1)
+            var start = skipQuotes(text, TextScan.skipWhile(text, at, c -> c == '=' || c == ':' || c == '>'));
+            return TextScan.isAt(text, start, '[') && !text.startsWith(SecretScanner.HIDDEN, start)
+                    ? skipQuotes(text, start + 1)
                     : start;
         }
         return flag && at > nameEnd && at < text.length() && text.charAt(at) != '-' ? at : -1;
     }
 
-    private static int quoted(String text, int at) {
-        return Scan.skip(text, at, c -> Scan.isBlank(c) || isQuote(c));
+    private static int skipQuotes(String text, int at) {
+        return TextScan.skipWhile(text, at, c -> TextScan.isBlank(c) || isQuote(c));
     }
 
     /// A quoted value ends at the closing quote, any other at the end of its word. A scheme includes the next word.
-    private static int valueEnd(String text, int start) {
+    private static int findValueEnd(String text, int start) {
         if (start == text.length()) {
             return start;
         }
         var quote = text.charAt(start - 1);
         if (quote == '"' || quote == '\'') {
-            var end = Scan.skip(text, start, c -> c != quote);
+            var end = TextScan.skipWhile(text, start, c -> c != quote);
             return end > start && text.charAt(end - 1) == '\\' ? end - 1 : end;
         }
-        var end = Scan.skip(text, start, Assignments::isValuePart);
-        if (SCHEMES.contains(Scan.plain(text.substring(start, end)))) {
-            end = Scan.skip(text, Scan.skip(text, end, Scan::isBlank), Assignments::isValuePart);
+        var end = TextScan.skipWhile(text, start, NamedSecrets::isValuePart);
+        if (SCHEMES.contains(TextScan.normalizeName(text.substring(start, end)))) {
+            end = TextScan.skipWhile(text, TextScan.skipWhile(text, end, TextScan::isBlank), NamedSecrets::isValuePart);
         }
         return end;
     }
 
     private static boolean isNamePart(int c) {
-        return Scan.isTokenPart(c) || c == '.';
+        return TextScan.isTokenPart(c) || c == '.';
     }
 
     private static boolean isQuote(int c) {

@@ -3,10 +3,10 @@ package dev.quorate.core.redaction;
 import org.jspecify.annotations.Nullable;
 
 /// Recognizes one class of secrets at the position where it begins.
-interface Secret {
+interface SecretPattern {
     /// Returns the span to hide if a secret, or the prefix that introduces one, begins at `at`; otherwise null.
     @Nullable
-    Span at(String text, int at);
+    Span matchAt(String text, int at);
 
     /// `[start, end)` of the text.
     record Span(String kind, int start, int end) {}

@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.function.IntPredicate;
 
 /// Small helpers for the scanners.
-final class Scan {
-    private Scan() {}
+final class TextScan {
+    private TextScan() {}
 
     static boolean isAlphanumeric(int c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
@@ -25,7 +25,7 @@ final class Scan {
         return at > 1 && text.charAt(at - 2) == '\\' && "nrtbf".indexOf(text.charAt(at - 1)) >= 0;
     }
 
-    static int skip(String text, int at, IntPredicate allowed) {
+    static int skipWhile(String text, int at, IntPredicate allowed) {
         var end = at;
         while (end < text.length() && allowed.test(text.charAt(end))) {
             end++;
@@ -33,7 +33,7 @@ final class Scan {
         return end;
     }
 
-    static boolean continues(String text, int at, String with) {
+    static boolean matchesAt(String text, int at, String with) {
         return text.regionMatches(true, at, with, 0, with.length());
     }
 
@@ -42,9 +42,9 @@ final class Scan {
     }
 
     /// Lowercases a name and removes its separators: `API-Key` and `api_key` become `apikey`.
-    static String plain(String name) {
+    static String normalizeName(String name) {
         var plain = new StringBuilder();
-        name.toLowerCase(Locale.ROOT).chars().filter(Scan::isAlphanumeric).forEach(c -> plain.append((char) c));
+        name.toLowerCase(Locale.ROOT).chars().filter(TextScan::isAlphanumeric).forEach(c -> plain.append((char) c));
         return plain.toString();
     }
 }
