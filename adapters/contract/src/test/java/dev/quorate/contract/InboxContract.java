@@ -70,10 +70,10 @@ public abstract class InboxContract {
         inbox.add(delivery("Ev1"), START);
         inbox.add(delivery("Ev2"), START);
         inbox.claim(delivery("Ev1"));
-        assertThat(inbox.kept()).containsExactly(delivery("Ev3"), delivery("Ev2"));
+        assertThat(inbox.unclaimed()).containsExactly(delivery("Ev3"), delivery("Ev2"));
         inbox.claim(delivery("Ev3"));
         inbox.markDone(delivery("Ev3"));
-        assertThat(reopened(inbox).kept()).containsExactly(delivery("Ev2"));
+        assertThat(reopened(inbox).unclaimed()).containsExactly(delivery("Ev2"));
     }
 
     @Test

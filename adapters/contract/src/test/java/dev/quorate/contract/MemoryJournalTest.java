@@ -1,11 +1,11 @@
 package dev.quorate.contract;
 
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 
 /// The rehearsal's journal meets the journal contract, except that it does not survive its process.
 final class MemoryJournalTest extends JournalContract {
-    private final MemoryJournal journal = new MemoryJournal();
+    private final MemoryAuditRecord journal = new MemoryAuditRecord();
 
     @Override
     protected AuditRecord journal() {

@@ -1,7 +1,7 @@
 package dev.quorate.contract;
 
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import org.junit.jupiter.api.Tag;
 
 /// The rehearsal's outbox meets the outbox contract, except that it does not survive its process.
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 final class MemoryOutboxTest extends OutboxContract {
     @Override
     protected Store store() {
-        return new MemoryJournal().store();
+        return new MemoryAuditRecord().toStore();
     }
 
     @Override

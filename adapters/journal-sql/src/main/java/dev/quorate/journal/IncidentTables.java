@@ -87,7 +87,7 @@ final class IncidentTables implements IncidentRecord {
     }
 
     @Override
-    public List<IncidentId> withPlan(RunId run) {
+    public List<IncidentId> openDuring(RunId run) {
         return record.query(() ->
                 query("""
                     and r.cluster = (select :prefix || cluster from run where id = :run) and exists (

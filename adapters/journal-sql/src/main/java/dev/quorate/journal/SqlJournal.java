@@ -230,7 +230,7 @@ public abstract sealed class SqlJournal implements AuditRecord, AutoCloseable
             }
 
             @Override
-            public List<IncomingMessage> kept() {
+            public List<IncomingMessage> unclaimed() {
                 return queryQuietly(deliveries::kept);
             }
 

@@ -74,13 +74,13 @@ final class ForgedRowsTest {
             values ('console', 'x', 999, 1795313500000, 'kept', 'unix', 'bob', 'console:ops', 'x', 'addressed',
                 'approve 7f3a')\
             """);
-        assertThat(leading.inbox().kept()).isEmpty();
+        assertThat(leading.inbox().unclaimed()).isEmpty();
         assertThat(leading.forgedDeliveries())
                 .singleElement()
                 .asString()
                 .contains("unix:bob")
                 .contains(FORGED);
-        assertThat(leading.inbox().kept()).isEmpty();
+        assertThat(leading.inbox().unclaimed()).isEmpty();
         assertThat(leading.inbox().unfinished(NOW)).isEmpty();
         assertThat(leading.forgedDeliveries()).isEmpty();
     }
@@ -92,14 +92,14 @@ final class ForgedRowsTest {
             insert into delivery select chat, 'Ev2', number + 1, kept_millis, stage, account_chat, account_id, room, thread,
                 manner, said, mac from delivery\
             """);
-        assertThat(leading.inbox().kept()).containsExactly(approval("Ev1"));
+        assertThat(leading.inbox().unclaimed()).containsExactly(approval("Ev1"));
     }
 
     @Test
     void a_changed_word_or_account_does_not_count() {
         bob.store().inbox().add(approval("Ev1"), NOW);
         sql("update delivery set account_id = 'U0CAROL'");
-        assertThat(leading.inbox().kept()).isEmpty();
+        assertThat(leading.inbox().unclaimed()).isEmpty();
         assertThat(leading.inbox().claim(approval("Ev1"))).isFalse();
     }
 
@@ -110,7 +110,7 @@ final class ForgedRowsTest {
         leading.append(RUN, 1, NOW, new RunEvent.StopAsked("bob"));
         leading.inbox().markDone(approval("Ev1"));
         sql("update delivery set stage = 'kept'");
-        assertThat(leading.inbox().kept()).isEmpty();
+        assertThat(leading.inbox().unclaimed()).isEmpty();
         assertThat(leading.inbox().claim(approval("Ev1"))).isFalse();
         leading.giveBack();
         var next = bob.lead().orElseThrow();
@@ -118,7 +118,7 @@ final class ForgedRowsTest {
                 .singleElement()
                 .satisfies(unfinishedMessage ->
                         assertThat(unfinishedMessage.begun()).isTrue());
-        assertThat(next.inbox().kept()).isEmpty();
+        assertThat(next.inbox().unclaimed()).isEmpty();
     }
 
     @Test
@@ -206,7 +206,7 @@ final class ForgedRowsTest {
         try (var next = standby("next", "a key that they get later, all of them")) {
             var journal = next.lead().orElseThrow();
             assertThat(journal.entries(RUN)).hasSize(1);
-            assertThat(journal.inbox().kept()).containsExactly(approval("Ev1"));
+            assertThat(journal.inbox().unclaimed()).containsExactly(approval("Ev1"));
             assertThat(journal.verify(Optional.empty())).isInstanceOf(Verification.Whole.class);
         }
     }

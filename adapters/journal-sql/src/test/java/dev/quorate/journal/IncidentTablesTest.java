@@ -75,7 +75,7 @@ final class IncidentTablesTest {
         assertThat(incidents.ofCluster("")).containsExactly(RETURNED.id());
         assertThat(incidents.activeSince(AT.plusSeconds(30))).containsExactly(OVER.id(), RETURNED.id());
         assertThat(incidents.activeSince(AT.plusSeconds(90))).containsExactly(RETURNED.id());
-        assertThat(incidents.withPlan(new RunId("20261122-020000-00000000"))).isEmpty();
+        assertThat(incidents.openDuring(new RunId("20261122-020000-00000000"))).isEmpty();
         assertThat(List.of(
                         journal.runs(), journal.runs(new ClusterName("prod")), journal.openRuns(), journal.headings()))
                 .allMatch(List::isEmpty);

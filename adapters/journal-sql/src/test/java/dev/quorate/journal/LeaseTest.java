@@ -264,7 +264,7 @@ final class LeaseTest {
         var journal = begun();
         postgres.cut(address);
         // The call succeeds if the pool has already noticed the lost connection.
-        assertThat(catchThrowable(journal.inbox()::kept))
+        assertThat(catchThrowable(journal.inbox()::unclaimed))
                 .satisfiesAnyOf(
                         thrown -> assertThat(thrown).isNull(),
                         thrown -> assertThat(thrown).isInstanceOf(StoreException.class));

@@ -67,7 +67,7 @@ final class StandbyStoreTest {
     @Test
     void what_arrives_at_a_bot_that_stands_by_is_there_for_the_one_that_leads() {
         assertThat(bob.store().inbox().add(delivery("Ev1"), Instant.EPOCH)).isTrue();
-        assertThat(leading.inbox().kept()).containsExactly(delivery("Ev1"));
+        assertThat(leading.inbox().unclaimed()).containsExactly(delivery("Ev1"));
         assertThat(leading.inbox().claim(delivery("Ev1"))).isTrue();
     }
 
@@ -83,7 +83,7 @@ final class StandbyStoreTest {
     void what_arrives_while_nobody_leads_waits_for_the_next() {
         leading.giveBack();
         assertThat(bob.store().inbox().add(delivery("Ev1"), Instant.EPOCH)).isTrue();
-        assertThat(bob.lead().orElseThrow().inbox().kept()).containsExactly(delivery("Ev1"));
+        assertThat(bob.lead().orElseThrow().inbox().unclaimed()).containsExactly(delivery("Ev1"));
     }
 
     /// Both bots assign numbers in order of arrival; neither fails on the other's numbers.
@@ -109,7 +109,7 @@ final class StandbyStoreTest {
             thread.join();
         }
         assertThat(failures).isEmpty();
-        assertThat(leading.inbox().kept()).hasSize(40);
+        assertThat(leading.inbox().unclaimed()).hasSize(40);
     }
 
     @Test
@@ -154,7 +154,7 @@ final class StandbyStoreTest {
                         .isInstanceOf(StoreException.class)
                         .hasMessageStartingWith("this bot stands by, so it writes nothing of a run"));
         assertThat(leading.entries(RUN)).hasSize(1);
-        assertThat(leading.inbox().kept()).hasSize(1);
+        assertThat(leading.inbox().unclaimed()).hasSize(1);
     }
 
     private static IncomingMessage delivery(String id) {

@@ -56,7 +56,7 @@ public final class DeliveryTracker {
     /// only those that were not started and are not AT_ONCE_ONLY. The rest are closed, and the next startup does
     /// not report them.
     public synchronized List<IncomingMessage> takeUnclaimed(Function<IncomingMessage, ReplayPolicy> policy) {
-        var kept = new ArrayList<>(inbox.kept());
+        var kept = new ArrayList<>(inbox.unclaimed());
         for (var one : List.copyOf(failed)) {
             if (!kept.contains(one) || policy.apply(one) == ReplayPolicy.AT_ONCE_ONLY) {
                 inbox.markDone(one);

@@ -60,7 +60,7 @@ public final class PlanExpiry {
     private Duration deadline(Request request) {
         var origin = request.origin();
         var most = request.rule().expires();
-        if (!origin.boot().isEmpty() && origin.boot().equals(clock.boot())) {
+        if (!origin.boot().isEmpty() && origin.boot().equals(clock.bootId())) {
             return origin.elapsed().plus(most);
         }
         var left = Duration.between(clock.now(), request.expires());

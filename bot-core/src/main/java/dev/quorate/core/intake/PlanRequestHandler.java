@@ -185,6 +185,6 @@ public record PlanRequestHandler(
                 .map(People.Account::toString)
                 .distinct()
                 .toList();
-        return Request.of(plan, policy, clock.now(), new Origin(accounts, clock.boot(), clock.elapsed()));
+        return Request.of(plan, policy, clock.now(), new Origin(accounts, clock.bootId(), clock.elapsed()));
     }
 }

@@ -13,7 +13,7 @@ public interface ChatPort {
     String chat();
 
     /// Whether accounts of this kind (`unix` of `unix:alice`) are looked up here.
-    default boolean knows(String accounts) {
+    default boolean ownsAccounts(String accounts) {
         return accounts.equals(chat());
     }
 
@@ -77,8 +77,8 @@ public interface ChatPort {
         }
 
         @Override
-        public boolean knows(String accounts) {
-            return here.knows(accounts);
+        public boolean ownsAccounts(String accounts) {
+            return here.ownsAccounts(accounts);
         }
 
         @Override

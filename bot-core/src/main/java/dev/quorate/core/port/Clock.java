@@ -16,7 +16,7 @@ public interface Clock {
 
     /// Identifies the origin of `elapsed`: two processes with the same origin may compare their values. Empty if
     /// unknown.
-    default String boot() {
+    default String bootId() {
         return "";
     }
 

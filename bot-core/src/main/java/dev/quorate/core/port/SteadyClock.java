@@ -17,8 +17,8 @@ record SteadyClock(Clock clock) implements Clock {
     }
 
     @Override
-    public String boot() {
-        return clock.boot();
+    public String bootId() {
+        return clock.bootId();
     }
 
     @Override

@@ -49,7 +49,9 @@ public final class Notifier {
 
     /// The chat whose accounts are of this kind.
     public Optional<ChatPort> chatForAccounts(String accounts) {
-        return chats.values().stream().filter(chat -> chat.knows(accounts)).findFirst();
+        return chats.values().stream()
+                .filter(chat -> chat.ownsAccounts(accounts))
+                .findFirst();
     }
 
     public Optional<ChatPort> chatAt(Place place) {

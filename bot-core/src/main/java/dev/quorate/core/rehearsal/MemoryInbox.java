@@ -15,59 +15,62 @@ public final class MemoryInbox implements Inbox {
         DONE
     }
 
-    private record Key(String chat, String delivery) {}
+    private record DeliveryKey(String chat, String delivery) {}
 
-    private record Kept(IncomingMessage incoming, Instant at, Stage stage) {}
+    private record StoredDelivery(IncomingMessage incoming, Instant at, Stage stage) {}
 
-    private final Map<Key, Kept> deliveries = new LinkedHashMap<>();
+    private final Map<DeliveryKey, StoredDelivery> deliveries = new LinkedHashMap<>();
 
     @Override
     public synchronized boolean add(IncomingMessage incoming, Instant at) {
-        forget(at);
-        return deliveries.putIfAbsent(key(incoming), new Kept(incoming, at, Stage.KEPT)) == null;
+        forgetExpired(at);
+        return deliveries.putIfAbsent(keyOf(incoming), new StoredDelivery(incoming, at, Stage.KEPT)) == null;
     }
 
     @Override
     public synchronized boolean claim(IncomingMessage incoming) {
-        var kept = deliveries.get(key(incoming));
-        if (kept == null || kept.stage() != Stage.KEPT) {
+        var storedDelivery = deliveries.get(keyOf(incoming));
+        if (storedDelivery == null || storedDelivery.stage() != Stage.KEPT) {
             return false;
         }
-        to(incoming, Stage.BEGUN);
+        setStage(incoming, Stage.BEGUN);
         return true;
     }
 
     @Override
     public synchronized void markDone(IncomingMessage incoming) {
-        to(incoming, Stage.DONE);
+        setStage(incoming, Stage.DONE);
     }
 
     @Override
-    public synchronized List<IncomingMessage> kept() {
+    public synchronized List<IncomingMessage> unclaimed() {
         return deliveries.values().stream()
-                .filter(kept -> kept.stage() == Stage.KEPT)
-                .map(Kept::incoming)
+                .filter(storedDelivery -> storedDelivery.stage() == Stage.KEPT)
+                .map(StoredDelivery::incoming)
                 .toList();
     }
 
     @Override
     public synchronized List<UnfinishedMessage> unfinished(Instant now) {
-        forget(now);
+        forgetExpired(now);
         return deliveries.values().stream()
-                .filter(kept -> kept.stage() != Stage.DONE)
-                .map(kept -> new UnfinishedMessage(kept.incoming(), kept.stage() == Stage.BEGUN))
+                .filter(storedDelivery -> storedDelivery.stage() != Stage.DONE)
+                .map(storedDelivery ->
+                        new UnfinishedMessage(storedDelivery.incoming(), storedDelivery.stage() == Stage.BEGUN))
                 .toList();
     }
 
-    private void to(IncomingMessage incoming, Stage stage) {
-        deliveries.computeIfPresent(key(incoming), (_, kept) -> new Kept(kept.incoming(), kept.at(), stage));
+    private void setStage(IncomingMessage incoming, Stage stage) {
+        deliveries.computeIfPresent(
+                keyOf(incoming),
+                (_, storedDelivery) -> new StoredDelivery(storedDelivery.incoming(), storedDelivery.at(), stage));
     }
 
-    private void forget(Instant now) {
-        deliveries.values().removeIf(kept -> kept.at().isBefore(now.minus(REMEMBERED)));
+    private void forgetExpired(Instant now) {
+        deliveries.values().removeIf(storedDelivery -> storedDelivery.at().isBefore(now.minus(REMEMBERED)));
     }
 
-    private static Key key(IncomingMessage incoming) {
-        return new Key(incoming.place().chat(), incoming.delivery().orElseThrow());
+    private static DeliveryKey keyOf(IncomingMessage incoming) {
+        return new DeliveryKey(incoming.place().chat(), incoming.delivery().orElseThrow());
     }
 }

@@ -18,14 +18,14 @@ public final class MemoryOutbox implements Outbox {
 
     @Override
     public synchronized void put(Instant at, List<Outgoing> outgoing) {
-        outgoing.forEach(one -> of(one.place().chat()).put(++last, new OutboxEntry(last, at, one)));
+        outgoing.forEach(one -> entriesOf(one.place().chat()).put(++last, new OutboxEntry(last, at, one)));
     }
 
     @Override
     public synchronized List<OutboxEntry> pending(String chat, long number, int atMost) {
         var oldest = new ArrayList<OutboxEntry>();
         // A stream would first count all waiting entries, one by one.
-        for (var entry : of(chat).tailMap(number, false).values()) {
+        for (var entry : entriesOf(chat).tailMap(number, false).values()) {
             if (oldest.size() == atMost) {
                 break;
             }
@@ -36,13 +36,13 @@ public final class MemoryOutbox implements Outbox {
 
     @Override
     public synchronized void markDelivered(String chat, List<Long> numbers, Map<String, String> remembered) {
-        numbers.forEach(of(chat)::remove);
+        numbers.forEach(entriesOf(chat)::remove);
         metadata.computeIfAbsent(chat, _ -> new HashMap<>()).putAll(remembered);
     }
 
     @Override
     public synchronized void keepNewest(String chat, int atMost) {
-        var waiting = of(chat);
+        var waiting = entriesOf(chat);
         while (waiting.size() > atMost) {
             waiting.pollFirstEntry();
         }
@@ -53,7 +53,7 @@ public final class MemoryOutbox implements Outbox {
         return Optional.ofNullable(metadata.getOrDefault(chat, Map.of()).get(key));
     }
 
-    private NavigableMap<Long, OutboxEntry> of(String chat) {
+    private NavigableMap<Long, OutboxEntry> entriesOf(String chat) {
         return entries.computeIfAbsent(chat, _ -> new TreeMap<>());
     }
 

@@ -41,20 +41,20 @@ import java.util.stream.Collectors;
 public class RehearsalCluster implements EtcdPort, HostPort {
     static final Version DEFAULT_VERSION = new Version(3, 4, 23);
 
-    final SimulatedWorld world;
+    final SimulationState world;
     final Clock clock;
 
     private final ClusterName name;
     private final SimulatedDatabaseFiles databases;
-    private final SimulatedEtcd etcd;
-    private final SimulatedHosts hosts;
+    private final SimulatedEtcdApi etcd;
+    private final SimulatedSshHosts hosts;
 
     /// `size` healthy voters on 10.0.1.1 and up.
     public RehearsalCluster(ClusterName name, int size, Clock clock) {
         this(
                 name,
                 new SimulatedDatabaseFiles(
-                        new SimulatedWorld(
+                        new SimulationState(
                                 Collections.nCopies(size, SimulatedHost.Kind.MEMBER), DEFAULT_VERSION, clock),
                         clock));
     }
@@ -64,42 +64,42 @@ public class RehearsalCluster implements EtcdPort, HostPort {
         this.databases = databases;
         clock = databases.clock;
         world = databases.world;
-        etcd = new SimulatedEtcd(world, databases, clock);
-        hosts = new SimulatedHosts(world, clock);
+        etcd = new SimulatedEtcdApi(world, databases, clock);
+        hosts = new SimulatedSshHosts(world, clock);
     }
 
     public Inventory inventory(List<String> rooms) {
-        return new Inventory(name, world.endpoints(), world.moreHosts(), rooms);
+        return new Inventory(name, world.endpoints(), world.nonMemberHosts(), rooms);
     }
 
     /// etcd dies and its data is gone; systemd restarts it in vain.
     public synchronized void wipe(int number) {
-        world.host(number).wipe();
+        world.host(number).wipeData();
         world.settle();
-        databases.settle();
+        databases.finishPendingWork();
     }
 
     @Override
     public synchronized EndpointView observe(Url endpoint, Duration deadline) {
-        settle();
-        return etcd.look(endpoint, deadline);
+        advance();
+        return etcd.observe(endpoint, deadline);
     }
 
     @Override
     public synchronized DataHash hash(Url endpoint, long revision, Duration deadline) {
-        settle();
+        advance();
         return etcd.hash(endpoint, revision, deadline);
     }
 
     @Override
     public synchronized Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        settle();
-        return SimulatedVitals.at(endpoint, parts, world, databases, clock.now());
+        advance();
+        return SimulatedVitals.read(endpoint, parts, world, databases, clock.now());
     }
 
     @Override
     public synchronized CallOutcome call(EtcdCall call, Url via, Duration deadline) {
-        settle();
+        advance();
         return etcd.call(call, via, deadline, made -> deliverCall(made, deadline));
     }
 
@@ -110,7 +110,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public synchronized Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return etcd.has(change, endpoint);
+        return etcd.hasChange(change, endpoint);
     }
 
     @Override
@@ -120,8 +120,8 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public synchronized HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
-        settle();
-        return hosts.look(host, focus);
+        advance();
+        return hosts.observe(host, focus);
     }
 
     @Override
@@ -134,25 +134,25 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public synchronized CallOutcome act(Action.OnHost action, Duration deadline) {
-        settle();
+        advance();
         return hosts.act(action, made -> deliverAction(made, deadline));
     }
 
     @Override
     public synchronized WalResult readLog(Address address, String dataDirectory, Duration deadline) {
-        settle();
+        advance();
         return hosts.readLog(address, host -> host.readLog(dataDirectory, databases.fileBytes(address)));
     }
 
     @Override
     public synchronized WalResult readLogInUse(Address address, String dataDirectory, Duration deadline) {
-        settle();
+        advance();
         return hosts.readLog(address, host -> host.readLogInUse(dataDirectory, databases.fileBytes(address)));
     }
 
     @Override
     public synchronized Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        return hosts.examine(host.address());
+        return hosts.readDetails(host.address());
     }
 
     @Override
@@ -172,7 +172,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public synchronized JournalTail followJournal(Address host, String unit, Consumer<String> line) {
-        return hosts.follow(host, unit, line);
+        return hosts.followJournal(host, unit, line);
     }
 
     @Override
@@ -202,8 +202,8 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     @Override
     public void prefetchDatabase(Address host, String dataDirectory, Duration deadline) {}
 
-    synchronized void settle() {
-        databases.settle();
+    synchronized void advance() {
+        databases.finishPendingWork();
         world.restartFailedUnits();
     }
 

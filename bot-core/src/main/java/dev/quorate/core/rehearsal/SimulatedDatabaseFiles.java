@@ -22,9 +22,9 @@ import java.util.Set;
 class SimulatedDatabaseFiles {
     static final long EMPTY_FILE = 20_480;
 
-    final SimulatedWorld world;
+    final SimulationState world;
     final Clock clock;
-    final Map<SimulatedData, Long> files = new HashMap<>();
+    final Map<SimulatedMemberData, Long> files = new HashMap<>();
 
     long live = 16_384;
     long history;
@@ -35,7 +35,7 @@ class SimulatedDatabaseFiles {
 
     private final Map<Address, Duration> blockedUntil = new HashMap<>();
 
-    SimulatedDatabaseFiles(SimulatedWorld world, Clock clock) {
+    SimulatedDatabaseFiles(SimulationState world, Clock clock) {
         this.world = world;
         this.clock = clock;
     }
@@ -44,12 +44,12 @@ class SimulatedDatabaseFiles {
         return dataOn(host).map(files::get).orElse(Math.max(EMPTY_FILE, usedBytes()));
     }
 
-    void resize(Address host, long bytes) {
+    void setFileSize(Address host, long bytes) {
         dataOn(host).ifPresent(data -> files.put(data, bytes));
     }
 
-    Optional<SimulatedData> dataOn(Address address) {
-        return world.at(address).flatMap(host -> host.data);
+    Optional<SimulatedMemberData> dataOn(Address address) {
+        return world.findHost(address).flatMap(host -> host.data);
     }
 
     long usedBytes() {
@@ -64,7 +64,7 @@ class SimulatedDatabaseFiles {
         return blockedUntil.containsKey(host);
     }
 
-    Contents contents(Address host, Set<Vitals.Part> parts) {
+    Contents readContents(Address host, Set<Vitals.Part> parts) {
         var keys = new Usage.Prefix(kubernetes ? "/registry/pods/" : "/service/", 40, live, history);
         return new Contents(
                 Optional.of(kubernetes).filter(_ -> parts.contains(Vitals.Part.KUBERNETES)),
@@ -75,7 +75,7 @@ class SimulatedDatabaseFiles {
                         .map(data -> KeyHistory.read(
                                 new KeyCount(data.revision, data.newest.keys),
                                 data.compacted,
-                                revision -> OptionalLong.of(data.newest.at(revision).keys))));
+                                revision -> OptionalLong.of(data.newest.atRevision(revision).keys))));
     }
 
     CallOutcome compact(SimulatedMember via, long revision) {
@@ -93,24 +93,25 @@ class SimulatedDatabaseFiles {
         if (member.host.freeBytes < usedBytes()) {
             return new CallOutcome.Refused("The data disk of " + host + " is full.");
         }
-        world.acts.add("Defragment " + host + (member.leads() ? " as leader" : ""));
+        world.acts.add("Defragment " + host + (member.isLeader() ? " as leader" : ""));
         blockedUntil.put(host, clock.elapsed().plus(pause));
         mostBlocked = Math.max(mostBlocked, blockedUntil.size());
-        settle();
+        finishPendingWork();
         return isBlocked(host)
-                ? new CallOutcome.Unknown(SimulatedEtcd.noAnswer(deadline))
+                ? new CallOutcome.Unknown(SimulatedEtcdApi.describeTimeout(deadline))
                 : new CallOutcome.Done(List.of("defragmented"));
     }
 
     /// A member that dies meanwhile keeps its old file.
-    void settle() {
+    void finishPendingWork() {
         blockedUntil
                 .keySet()
-                .removeIf(host -> world.at(host).filter(found -> found.running).isEmpty());
+                .removeIf(host ->
+                        world.findHost(host).filter(found -> found.running).isEmpty());
         for (var host : List.copyOf(blockedUntil.keySet())) {
             if (clock.elapsed().compareTo(blockedUntil.get(host)) >= 0) {
                 blockedUntil.remove(host);
-                resize(host, usedBytes());
+                setFileSize(host, usedBytes());
             }
         }
     }
@@ -122,7 +123,7 @@ class SimulatedDatabaseFiles {
                 .filter(member -> fileBytes(member.host.address) >= quotaOf(member))
                 .forEach(member -> member.leader.ifPresent(leader -> world.raft.commit(
                         leader,
-                        data -> data.alarms =
-                                SimulatedData.plus(data.alarms, new Alarm(member.data.member, Alarm.Kind.NOSPACE)))));
+                        data -> data.alarms = SimulatedMemberData.appendDistinct(
+                                data.alarms, new Alarm(member.data.member, Alarm.Kind.NOSPACE)))));
     }
 }

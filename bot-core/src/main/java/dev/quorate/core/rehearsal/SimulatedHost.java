@@ -73,7 +73,7 @@ final class SimulatedHost {
     boolean needsReload;
     int restarts;
     long freeBytes = 800 * MIB;
-    Optional<SimulatedData> data = Optional.empty();
+    Optional<SimulatedMemberData> data = Optional.empty();
     /// Empty if nothing runs, or a proxy.
     Optional<SimulatedMember> process = Optional.empty();
     /// Why etcd last exited; empty if it did not say.
@@ -81,7 +81,7 @@ final class SimulatedHost {
 
     final TreeMap<String, String> files = new TreeMap<>();
     /// The units that depend on etcd's, by name.
-    final TreeMap<String, SimulatedDependent> dependents = new TreeMap<>();
+    final TreeMap<String, SimulatedDependentUnit> dependents = new TreeMap<>();
 
     /// Our settings files.
     final TreeMap<String, String> settingsFiles = new TreeMap<>();
@@ -90,7 +90,7 @@ final class SimulatedHost {
     /// The checksums of the snapshots that were sent here, by file name.
     final TreeMap<String, String> snapshots = new TreeMap<>();
     /// The data that was set aside, by suffix.
-    final TreeMap<String, SimulatedData> aside = new TreeMap<>();
+    final TreeMap<String, SimulatedMemberData> aside = new TreeMap<>();
     /// The readers of the unit's journal.
     final List<Consumer<String>> readers = new CopyOnWriteArrayList<>();
     /// The drop-ins as systemd last read them.
@@ -105,22 +105,22 @@ final class SimulatedHost {
         address = new Address("10.0.1." + number);
         name = "node" + number;
         machineId = Fingerprint.sha256("machine " + number).substring(0, 32);
-        files.put(CLOUDINIT, cloudinit());
-        reload();
+        files.put(CLOUDINIT, cloudinitDropIn());
+        reloadSystemd();
     }
 
-    private String cloudinit() {
+    private String cloudinitDropIn() {
         var text = new StringBuilder("[Service]\n");
-        text.append(setting("ETCD_LISTEN_PEER_URLS", peerUrl()));
-        text.append(setting("ETCD_LISTEN_CLIENT_URLS", clientUrl()));
-        text.append(setting("ETCD_INITIAL_ADVERTISE_PEER_URLS", peerUrl()));
-        text.append(setting("ETCD_ADVERTISE_CLIENT_URLS", clientUrl()));
+        text.append(environmentLine("ETCD_LISTEN_PEER_URLS", peerUrl()));
+        text.append(environmentLine("ETCD_LISTEN_CLIENT_URLS", clientUrl()));
+        text.append(environmentLine("ETCD_INITIAL_ADVERTISE_PEER_URLS", peerUrl()));
+        text.append(environmentLine("ETCD_ADVERTISE_CLIENT_URLS", clientUrl()));
         return kind == Kind.SPARE
                 ? text.toString()
-                : text.append(setting("ETCD_DISCOVERY", DISCOVERY)).toString();
+                : text.append(environmentLine("ETCD_DISCOVERY", DISCOVERY)).toString();
     }
 
-    static String setting(String variable, Object value) {
+    static String environmentLine(String variable, Object value) {
         return "Environment=\"" + variable + "=" + value + "\"\n";
     }
 
@@ -132,13 +132,13 @@ final class SimulatedHost {
         return new Url("http", address.value(), 2380);
     }
 
-    boolean isAside(String suffix) {
+    boolean hasDataAside(String suffix) {
         return aside.containsKey(suffix)
                 || entries.contains("member." + suffix)
                 || entries.contains(PROXY + "." + suffix);
     }
 
-    Optional<SimulatedData> dataIn(String directory) {
+    Optional<SimulatedMemberData> dataIn(String directory) {
         return Optional.ofNullable(aside.get(directory.replace(DATA + "/member.", "")));
     }
 
@@ -149,7 +149,7 @@ final class SimulatedHost {
         rename(PROXY, PROXY + "." + suffix);
     }
 
-    void copy(String suffix, Instant now) {
+    void copyData(String suffix, Instant now) {
         data.ifPresent(own -> aside.putIfAbsent(suffix, own.copy(now)));
         entries.add("member." + suffix + ".sha256");
     }
@@ -171,43 +171,43 @@ final class SimulatedHost {
                 || (kind == Kind.PROXY && data.isEmpty() && environment().containsKey("ETCD_DISCOVERY"));
     }
 
-    void becomesProxy() {
+    void becomeProxy() {
         entries.add(PROXY);
         running = true;
     }
 
     /// Whether systemd is about to start etcd.
-    boolean isDue() {
+    boolean isAboutToStart() {
         return wanted && !running && !masked;
     }
 
-    void run(SimulatedData own) {
+    void runEtcd(SimulatedMemberData own) {
         data = Optional.of(own);
         process = Optional.of(new SimulatedMember(this, own));
         running = true;
     }
 
-    void halt() {
-        dependents.values().forEach(SimulatedDependent::etcdStops);
+    void stopEtcd() {
+        dependents.values().forEach(SimulatedDependentUnit::stopWithEtcd);
         process = Optional.empty();
         running = false;
     }
 
-    void wipe() {
-        halt();
+    void wipeData() {
+        stopEtcd();
         data = Optional.empty();
         corrupt = false;
     }
 
     /// etcd ends with an error, and systemd will start it again.
-    void exit(String words) {
-        halt();
+    void exitWithError(String words) {
+        stopEtcd();
         lastWords = words;
         restarts++;
-        says(UNIT + ": Main process exited, code=exited, status=1/FAILURE");
+        writeJournal(UNIT + ": Main process exited, code=exited, status=1/FAILURE");
     }
 
-    Optional<String> downgradeError(SimulatedData of) {
+    Optional<String> downgradeError(SimulatedMemberData of) {
         return of.clusterVersion
                 .filter(cluster -> runs.compareTo(cluster) < 0)
                 .map(cluster -> "cluster cannot be downgraded (current version: " + runs
@@ -215,7 +215,7 @@ final class SimulatedHost {
     }
 
     /// Sends a line of the unit's journal to the current readers.
-    void says(String line) {
+    void writeJournal(String line) {
         readers.forEach(reader -> reader.accept(line));
     }
 
@@ -227,7 +227,7 @@ final class SimulatedHost {
         return broken || !mounted || !owner.equals(USER);
     }
 
-    boolean answers() {
+    boolean isAnswering() {
         return running && !frozen && !isCutOff;
     }
 
@@ -249,7 +249,7 @@ final class SimulatedHost {
     }
 
     /// A file in /etc hides one of the same name in /run. Their paths sort that way.
-    void reload() {
+    void reloadSystemd() {
         loaded.clear();
         var byName = new TreeMap<String, String>();
         files.keySet().forEach(path -> byName.putIfAbsent(fileName(path), path));
@@ -271,13 +271,13 @@ final class SimulatedHost {
         return visibleData()
                 .filter(_ -> directory.equals(DATA))
                 .<WalResult>map(own -> new WalResult.Read(
-                        own.end(),
-                        Optional.of(own.database().withSize(databaseBytes))
+                        own.logEnd(),
+                        Optional.of(own.readDatabase().withSize(databaseBytes))
                                 .filter(_ -> runs.generation() == Generation.V3)))
                 .orElseGet(() -> new WalResult.NotRead(address + ": " + directory + " holds no log."));
     }
 
-    Optional<SimulatedData> visibleData() {
+    Optional<SimulatedMemberData> visibleData() {
         return data.filter(_ -> mounted);
     }
 
@@ -287,13 +287,13 @@ final class SimulatedHost {
         wal.ifPresent(_ -> names.add("member"));
         aside.keySet().forEach(suffix -> names.add("member." + suffix));
         var directory = new HostView.DataDirectory(DATA, true, "700", owner, List.copyOf(names), wal)
-                .at(visibleData().map(SimulatedData::times));
+                .at(visibleData().map(SimulatedMemberData::times));
         return new HostView.Facts(
                 machineId,
                 bootId(),
                 name,
                 Duration.ZERO,
-                new HostView.Unit(unit()),
+                new HostView.Unit(unitFacts()),
                 masked && !withFocus ? Optional.empty() : Optional.of(directory),
                 freeBytes,
                 data.isPresent() ? LOG_BYTES : 0,
@@ -311,12 +311,12 @@ final class SimulatedHost {
                 Map.of(),
                 new DependentUnits(
                         dependents.entrySet().stream()
-                                .map(unit -> unit.getValue().facts(unit.getKey()))
+                                .map(unit -> unit.getValue().toUnitFacts(unit.getKey()))
                                 .toList(),
                         true));
     }
 
-    private HostView.UnitFacts unit() {
+    private HostView.UnitFacts unitFacts() {
         return new HostView.UnitFacts(
                 UNIT,
                 masked ? "/run/systemd/system.control/" + UNIT : "/usr/lib/systemd/system/" + UNIT,

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// A member's running etcd, with what it holds only in memory. Guarded by its cluster.
 final class SimulatedMember {
     final SimulatedHost host;
-    final SimulatedData data;
+    final SimulatedMemberData data;
     /// The quota in the settings that it was started with.
     final Optional<Long> quota;
     /// The changes that were proposed here while there was no leader.
@@ -26,7 +26,7 @@ final class SimulatedMember {
 
     private final String name;
 
-    SimulatedMember(SimulatedHost host, SimulatedData data) {
+    SimulatedMember(SimulatedHost host, SimulatedMemberData data) {
         this.host = host;
         this.data = data;
         var settings = host.environment();
@@ -36,16 +36,16 @@ final class SimulatedMember {
                 .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes);
     }
 
-    boolean leads() {
+    boolean isLeader() {
         return leader.equals(Optional.of(this));
     }
 
     boolean answersClients() {
-        return isReady && host.answers();
+        return isReady && host.isAnswering();
     }
 
     boolean isLearner() {
-        return data.find(data.member).filter(Member::learner).isPresent();
+        return data.findMember(data.member).filter(Member::learner).isPresent();
     }
 
     boolean knowsAsRemoved(SimulatedMember other) {
@@ -53,10 +53,10 @@ final class SimulatedMember {
     }
 
     /// Puts its name and client URL into the leader's member list, once after each start.
-    void publishIn(SimulatedData leaders) {
+    void publishIn(SimulatedMemberData leaders) {
         if (!isReady) {
-            leaders.find(data.member)
-                    .ifPresent(own -> leaders.put(
+            leaders.findMember(data.member)
+                    .ifPresent(own -> leaders.putMember(
                             new Member(own.id(), name, own.peerUrls(), List.of(host.clientUrl()), own.learner())));
         }
     }

@@ -33,26 +33,26 @@ final class SimulatedRaft {
     }
 
     /// The processes that run, are not frozen, and have a network.
-    private List<SimulatedMember> connected() {
+    private List<SimulatedMember> connectedMembers() {
         return hosts.stream()
-                .filter(SimulatedHost::answers)
+                .filter(SimulatedHost::isAnswering)
                 .flatMap(host -> host.process.stream())
                 .toList();
     }
 
     /// The processes of this member's list that it can reach, itself included.
-    List<SimulatedMember> peersOf(SimulatedData data) {
-        return connected().stream()
+    List<SimulatedMember> peersOf(SimulatedMemberData data) {
+        return connectedMembers().stream()
                 .filter(peer -> peer.data.cluster.equals(data.cluster)
-                        && data.find(peer.data.member).isPresent())
+                        && data.findMember(peer.data.member).isPresent())
                 .toList();
     }
 
-    Quorum quorum(SimulatedData data) {
+    Quorum quorum(SimulatedMemberData data) {
         return quorum(data, peersOf(data));
     }
 
-    private static Quorum quorum(SimulatedData data, List<SimulatedMember> present) {
+    private static Quorum quorum(SimulatedMemberData data, List<SimulatedMember> present) {
         var voters = data.members.stream().filter(Member::voter).toList();
         return new Quorum(voters.size(), (int) voters.stream()
                 .filter(voter -> present.stream().anyMatch(peer -> peer.data.member.equals(voter.id())))
@@ -60,26 +60,26 @@ final class SimulatedRaft {
     }
 
     List<SimulatedMember> leaders() {
-        return connected().stream().filter(SimulatedMember::leads).toList();
+        return connectedMembers().stream().filter(SimulatedMember::isLeader).toList();
     }
 
     /// Elects a leader wherever there is a majority without one, and lets each leader replicate. A change that was
     /// proposed without a leader is applied once there is one, as etcd does when a frozen follower wakes up.
-    void settle() {
-        var running = connected();
+    void electAndReplicate() {
+        var running = connectedMembers();
         running.stream()
                 .filter(one -> running.stream().anyMatch(other -> other.knowsAsRemoved(one)))
                 .toList()
-                .forEach(
-                        one -> one.host.exit("server error: the member has been permanently removed from the cluster"));
+                .forEach(one -> one.host.exitWithError(
+                        "server error: the member has been permanently removed from the cluster"));
         var former = leaders().stream().filter(this::keepsLead).toList();
         hosts.forEach(host -> host.process.ifPresent(process -> process.leader = Optional.empty()));
-        former.forEach(leader -> lead(leader, leader.data.term));
-        connected().stream()
+        former.forEach(leader -> replicateAsLeader(leader, leader.data.term));
+        connectedMembers().stream()
                 .filter(one -> one.leader.isEmpty())
                 .sorted(isAtWorst ? Comparator.comparingLong(one -> one.data.revision) : BY_ID)
                 .forEach(this::campaign);
-        for (var process : connected()) {
+        for (var process : connectedMembers()) {
             if (process.leader.isPresent() && !process.pending.isEmpty()) {
                 var change = process.pending.removeFirst();
                 commit(process.leader.get(), data -> apply(change, data));
@@ -95,36 +95,37 @@ final class SimulatedRaft {
     }
 
     private void campaign(SimulatedMember candidate) {
-        var free = leaderless(candidate);
+        var free = leaderlessPeers(candidate);
         var votes = free.stream()
                 .filter(voter -> candidate.data.isUpToDateFor(voter.data))
                 .toList();
         if (free.contains(candidate)
                 && candidate.data.isVoter(candidate.data.member)
                 && quorum(candidate.data, votes).holds()) {
-            takeOver(candidate);
+            becomeLeader(candidate);
         }
     }
 
-    private List<SimulatedMember> leaderless(SimulatedMember process) {
+    private List<SimulatedMember> leaderlessPeers(SimulatedMember process) {
         return peersOf(process.data).stream()
                 .filter(peer -> peer.leader.isEmpty())
                 .toList();
     }
 
     /// A new leader knows nothing of what the others once had.
-    private void takeOver(SimulatedMember winner) {
+    private void becomeLeader(SimulatedMember winner) {
         winner.matched.clear();
         var term = peersOf(winner.data).stream()
                 .mapToLong(peer -> peer.data.term)
                 .max()
                 .orElseThrow();
-        lead(winner, term + 1);
+        replicateAsLeader(winner, term + 1);
     }
 
-    private void lead(SimulatedMember leader, long term) {
-        leaderless(leader).forEach(peer -> objection(peer, leader).ifPresent(peer.host::exit));
-        var followers = leaderless(leader);
+    private void replicateAsLeader(SimulatedMember leader, long term) {
+        leaderlessPeers(leader)
+                .forEach(peer -> explainCannotFollow(peer, leader).ifPresent(peer.host::exitWithError));
+        var followers = leaderlessPeers(leader);
         if (!followers.contains(leader) || !quorum(leader.data, followers).holds()) {
             return;
         }
@@ -135,7 +136,7 @@ final class SimulatedRaft {
         followers.forEach(follower -> follower.publishIn(leader.data));
         raiseClusterVersion(leader.data, followers);
         for (var follower : followers) {
-            follower.data.follow(leader.data, clock.now());
+            follower.data.copyFromLeader(leader.data, clock.now());
             follower.leader = Optional.of(leader);
             follower.isReady = true;
             leader.matched.put(follower.data.member, leader.data.index);
@@ -143,7 +144,7 @@ final class SimulatedRaft {
     }
 
     /// Returns the fatal log line of a member that cannot follow this leader.
-    private Optional<String> objection(SimulatedMember peer, SimulatedMember leader) {
+    private Optional<String> explainCannotFollow(SimulatedMember peer, SimulatedMember leader) {
         var matched = leader.matched.getOrDefault(peer.data.member, 0L);
         if (matched > peer.data.index) {
             return Optional.of("panic: tocommit(" + matched + ") is out of range [lastIndex(" + peer.data.index
@@ -156,7 +157,7 @@ final class SimulatedRaft {
     }
 
     /// etcd waits until it knows the version of every member, and never lowers the cluster's by itself.
-    private static void raiseClusterVersion(SimulatedData data, List<SimulatedMember> followers) {
+    private static void raiseClusterVersion(SimulatedMemberData data, List<SimulatedMember> followers) {
         if (followers.size() >= data.members.size()) {
             data.clusterVersion = followers.stream()
                     .map(follower -> follower.host.runs)
@@ -166,42 +167,43 @@ final class SimulatedRaft {
     }
 
     /// Changes the leader's data, and with it that of its followers.
-    void commit(SimulatedMember leader, Consumer<SimulatedData> change) {
+    void commit(SimulatedMember leader, Consumer<SimulatedMemberData> change) {
         change.accept(leader.data);
-        connected().stream()
+        connectedMembers().stream()
                 .filter(follower -> follower.leader.equals(Optional.of(leader)))
-                .forEach(follower -> follower.data.follow(leader.data, clock.now()));
-        settle();
+                .forEach(follower -> follower.data.copyFromLeader(leader.data, clock.now()));
+        electAndReplicate();
     }
 
     /// Returns whether the change was committed. If not, it stays pending for as long as this process lives.
     boolean propose(Change change, SimulatedMember via) {
         via.pending.add(change);
-        settle();
+        electAndReplicate();
         return via.pending.isEmpty();
     }
 
-    private void apply(Change change, SimulatedData data) {
+    private void apply(Change change, SimulatedMemberData data) {
         switch (change) {
-            case Change.RemoveMember(var member) -> data.remove(member);
-            case Change.AddLearner(var url) -> data.put(newMember(url, true));
-            case Change.AddVoter(var url) -> data.put(newMember(url, false));
+            case Change.RemoveMember(var member) -> data.removeMember(member);
+            case Change.AddLearner(var url) -> data.putMember(newMember(url, true));
+            case Change.AddVoter(var url) -> data.putMember(newMember(url, false));
             case Change.Promote(var url) ->
-                data.find(url).ifPresent(member -> {
-                    data.promoted = SimulatedData.plus(data.promoted, member.id());
-                    data.put(new Member(member.id(), member.name(), member.peerUrls(), member.clientUrls(), false));
+                data.findMember(url).ifPresent(member -> {
+                    data.promoted = SimulatedMemberData.appendDistinct(data.promoted, member.id());
+                    data.putMember(
+                            new Member(member.id(), member.name(), member.peerUrls(), member.clientUrls(), false));
                 });
             case Change.None _, Change.MoveLeader _, Change.Stop _, Change.Start _, Change.StandAlone _ -> {}
         }
-        data.append(nextNumber(), clock.now());
+        data.appendChange(nextChangeNumber(), clock.now());
     }
 
     void moveLeader(SimulatedMember from, SimulatedMember to) {
         peersOf(from.data).forEach(peer -> peer.leader = Optional.empty());
-        takeOver(to);
+        becomeLeader(to);
     }
 
-    int nextNumber() {
+    int nextChangeNumber() {
         return ++changes;
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Applies actions to a simulated host. Each action is idempotent.
-record SimulatedSystemd(SimulatedWorld world, Instant now) {
+record SimulatedSystemd(SimulationState world, Instant now) {
     CallOutcome act(SimulatedHost host, Action.OnHost action) {
         return switch (action) {
             case Action.Fence _, Action.StopMember _ -> {
@@ -23,50 +23,50 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
             case Action.PutBack(_, _, var suffix) -> putBack(host, suffix);
             case Action.WriteDropIn(_, _, var path, var content) -> {
                 host.files.put(path, content);
-                yield touched(host);
+                yield markNeedsReload(host);
             }
             case Action.RemoveDropIn(_, _, var path) -> {
                 host.files.remove(path);
-                yield touched(host);
+                yield markNeedsReload(host);
             }
             case Action.UnmaskAndReload _ -> unmask(host);
             case Action.Reload _ -> {
-                host.reload();
-                yield done();
+                host.reloadSystemd();
+                yield success();
             }
             case Action.Starts _ -> start(host);
             case Action.StartDependents(_, var units, _) -> startDependents(host, units);
             case Action.WriteSettings(_, var path, _, var content) -> {
                 host.settingsFiles.put(path, content);
-                yield done();
+                yield success();
             }
             case Action.RemoveSettings(_, var path) -> {
                 host.settingsFiles.remove(path);
-                yield done();
+                yield success();
             }
-            case Action.MoveManifest _ -> refused(host, "there is no kubelet");
-            case Action.OnCertificates _ -> refused(host, "etcd uses no TLS");
+            case Action.MoveManifest _ -> refuse(host, "there is no kubelet");
+            case Action.OnCertificates _ -> refuse(host, "etcd uses no TLS");
             case Action.Mount _ -> {
                 host.mounted = true;
-                yield done();
+                yield success();
             }
             case Action.ChangeOwner(_, _, var owner) -> {
                 host.owner = owner;
-                yield done();
+                yield success();
             }
             case Action.Disable _ -> enable(host, false);
             case Action.Enable _ -> enable(host, true);
             case Action.CopyData(_, _, var suffix) -> copy(host, suffix);
             // A simulated member commits each entry at once.
             case Action.CommitLog _ -> {
-                host.data.ifPresent(SimulatedData::commitAlone);
-                yield done();
+                host.data.ifPresent(SimulatedMemberData::commitAlone);
+                yield success();
             }
             case Action.BackUpData(_, _, var suffix) -> backUp(host, suffix);
             case Action.SendSnapshot sent -> {
                 host.entries.add(sent.name());
                 host.snapshots.put(sent.name(), sent.sha256());
-                yield done();
+                yield success();
             }
             case Action.RestoreData made -> restore(host, made);
         };
@@ -74,61 +74,61 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
 
     private static CallOutcome setAside(SimulatedHost host, String suffix) {
         if (host.running) {
-            return refused(host, "a process holds files in " + SimulatedHost.DATA + "; stop it first");
+            return refuse(host, "a process holds files in " + SimulatedHost.DATA + "; stop it first");
         }
-        if (host.data.isPresent() && host.isAside(suffix)) {
-            return bothExist(host, suffix);
+        if (host.data.isPresent() && host.hasDataAside(suffix)) {
+            return refuseBothExist(host, suffix);
         }
         host.setAside(suffix);
-        return done();
+        return success();
     }
 
     private static CallOutcome putBack(SimulatedHost host, String suffix) {
         if (host.data.isPresent()) {
-            return host.isAside(suffix) ? bothExist(host, suffix) : done();
+            return host.hasDataAside(suffix) ? refuseBothExist(host, suffix) : success();
         }
-        if (!host.isAside(suffix)) {
-            return refused(host, SimulatedHost.DATA + " holds no member." + suffix);
+        if (!host.hasDataAside(suffix)) {
+            return refuse(host, SimulatedHost.DATA + " holds no member." + suffix);
         }
         host.putBack(suffix);
-        return done();
+        return success();
     }
 
-    private static CallOutcome bothExist(SimulatedHost host, String suffix) {
-        return refused(host, "both member and member." + suffix + " exist in " + SimulatedHost.DATA);
+    private static CallOutcome refuseBothExist(SimulatedHost host, String suffix) {
+        return refuse(host, "both member and member." + suffix + " exist in " + SimulatedHost.DATA);
     }
 
-    private static CallOutcome touched(SimulatedHost host) {
+    private static CallOutcome markNeedsReload(SimulatedHost host) {
         host.needsReload = !host.masked;
-        return done();
+        return success();
     }
 
     private static CallOutcome stop(SimulatedHost host) {
         if (host.wanted) {
-            host.says("Stopping " + SimulatedHost.UNIT + " - etcd2...");
-            host.says("Stopped " + SimulatedHost.UNIT + " - etcd2.");
+            host.writeJournal("Stopping " + SimulatedHost.UNIT + " - etcd2...");
+            host.writeJournal("Stopped " + SimulatedHost.UNIT + " - etcd2.");
         }
-        host.halt();
+        host.stopEtcd();
         host.wanted = false;
-        return done();
+        return success();
     }
 
     /// Only requests the start: the unit starts when the simulated world settles.
     private static CallOutcome start(SimulatedHost host) {
         if (host.masked) {
-            return refused(host, "Unit " + SimulatedHost.UNIT + " is masked.");
+            return refuse(host, "Unit " + SimulatedHost.UNIT + " is masked.");
         }
         host.wanted = true;
-        return done();
+        return success();
     }
 
     private static CallOutcome startDependents(SimulatedHost host, List<String> names) {
-        var outcome = done();
+        var outcome = success();
         for (var unit : host.dependents.entrySet()) {
             if (names.contains(unit.getKey())) {
                 unit.getValue().startAlone(host);
                 if (unit.getValue().state == DependentUnits.State.FAILED) {
-                    outcome = refused(host, unit.getKey() + " failed to start");
+                    outcome = refuse(host, unit.getKey() + " failed to start");
                 }
             }
         }
@@ -137,30 +137,30 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
 
     private static CallOutcome unmask(SimulatedHost host) {
         host.masked = false;
-        host.reload();
-        return done();
+        host.reloadSystemd();
+        return success();
     }
 
     private static CallOutcome enable(SimulatedHost host, boolean enabled) {
         host.enabled = enabled;
-        return done();
+        return success();
     }
 
     private static CallOutcome backUp(SimulatedHost host, String suffix) {
         if (host.data.isEmpty()) {
-            return refused(host, "there is no member to back up");
+            return refuse(host, "there is no member to back up");
         }
         host.entries.add("backup." + suffix);
         host.entries.add("backup." + suffix + ".sha256");
-        return done();
+        return success();
     }
 
     private CallOutcome copy(SimulatedHost host, String suffix) {
         if (host.data.isEmpty() || host.running) {
-            return refused(host, host.running ? "a process holds files there" : "there is no member to copy");
+            return refuse(host, host.running ? "a process holds files there" : "there is no member to copy");
         }
-        host.copy(suffix, now);
-        return done();
+        host.copyData(suffix, now);
+        return success();
     }
 
     /// The data keeps the snapshot's keys and alarms, and begins a new log. A snapshot that was not saved from this
@@ -172,24 +172,24 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
                         .filter(_ -> host.entries.contains(made.snapshotName()))
                         .map(sha256 -> world.saved.getOrDefault(sha256, world.agreed));
         if (host.data.isPresent() || source.isEmpty()) {
-            return refused(host, "member exists, or the snapshot does not");
+            return refuse(host, "member exists, or the snapshot does not");
         }
         var snapshot = source.get();
-        host.data = SimulatedData.found(made.token(), made.initialCluster(), made.memberName(), now);
+        host.data = SimulatedMemberData.bootstrap(made.token(), made.initialCluster(), made.memberName(), now);
         host.data.ifPresent(data -> {
             data.newest = snapshot.newest.withoutEntry();
             data.revision = snapshot.revision + made.bump();
             data.compacted = made.bump() > 0 ? data.revision : snapshot.compacted;
             data.alarms = snapshot.alarms;
         });
-        return done();
+        return success();
     }
 
-    private static CallOutcome refused(SimulatedHost host, String why) {
+    private static CallOutcome refuse(SimulatedHost host, String why) {
         return new CallOutcome.Refused(host.address + " refused: " + why);
     }
 
-    private static CallOutcome done() {
+    private static CallOutcome success() {
         return new CallOutcome.Done(List.of());
     }
 }

@@ -19,9 +19,13 @@ final class SimulatedVitals {
 
     private SimulatedVitals() {}
 
-    static Vitals at(
-            Url endpoint, Set<Vitals.Part> parts, SimulatedWorld world, SimulatedDatabaseFiles databases, Instant now) {
-        var member = world.listening(endpoint);
+    static Vitals read(
+            Url endpoint,
+            Set<Vitals.Part> parts,
+            SimulationState world,
+            SimulatedDatabaseFiles databases,
+            Instant now) {
+        var member = world.memberAt(endpoint);
         var answering = member.filter(SimulatedMember::answersClients);
         var blocked = databases.isBlocked(endpoint.address());
         Contact port = member.isEmpty() ? new Contact.Refused() : new Contact.Open();
@@ -34,11 +38,11 @@ final class SimulatedVitals {
                                 .toList())
                 .holding(
                         answering.isPresent() && !blocked
-                                ? databases.contents(endpoint.address(), parts)
+                                ? databases.readContents(endpoint.address(), parts)
                                 : Contents.UNKNOWN);
     }
 
-    private static Metrics metrics(SimulatedData data, long quota, boolean blocked, Instant now) {
+    private static Metrics metrics(SimulatedMemberData data, long quota, boolean blocked, Instant now) {
         var entries = data.index;
         var revision = data.revision;
         var values = new HashMap<Metrics.Series, Double>();

@@ -10,7 +10,7 @@ import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -175,7 +175,7 @@ public final class DeliveryLoopTest {
                         post.chat,
                         post.outbox,
                         post.auditRecord,
-                        new MemoryJournal().store().spool(),
+                        new MemoryAuditRecord().toStore().spool(),
                         post.rendering,
                         _ -> List.of(),
                         post.clock,

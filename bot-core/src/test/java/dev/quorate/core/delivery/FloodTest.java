@@ -7,7 +7,7 @@ import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -139,7 +139,7 @@ final class FloodTest {
     }
 
     private static VirtualDispatcher post(MemorySpool spool) {
-        var memory = new MemoryJournal().store();
+        var memory = new MemoryAuditRecord().toStore();
         return new VirtualDispatcher(new Store(memory.journal(), memory.outbox(), memory.inbox(), Disk.ENDLESS, spool));
     }
 

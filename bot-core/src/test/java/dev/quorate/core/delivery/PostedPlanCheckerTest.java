@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.delivery.ScriptedClient.Standing;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class PostedPlanCheckerTest {
     private static final String DELETED = "it is gone, and I am posting it again";
 
-    private final Store store = new MemoryJournal().store();
+    private final Store store = new MemoryAuditRecord().toStore();
     private final VirtualDispatcher post = new VirtualDispatcher(store);
     private final Story story = Story.of(post, 1);
     private final PostedPlanChecker plans = new PostedPlanChecker(

@@ -3,7 +3,7 @@ package dev.quorate.core.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ final class UnreadMetadataTest {
     /// Returns the number of reads. Reads of the backlog do not count: the dispatcher, not the sender, makes them when
     /// a channel gets its first outbox entry.
     private static int told(int fatal) {
-        var kept = new MemoryJournal().store();
+        var kept = new MemoryAuditRecord().toStore();
         var reads = new AtomicInteger();
         var failing = new FailingOutbox(
                 kept.outbox(), key -> !key.startsWith("late/") && reads.incrementAndGet() == fatal, Runnable::run);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +43,7 @@ final class UnwrittenDeliveriesTest {
 
     /// Returns the number of writes. With `restarts`, the bot restarts soon afterwards.
     private static int told(int fatal, Manner manner, boolean restarts) {
-        var kept = new MemoryJournal().store();
+        var kept = new MemoryAuditRecord().toStore();
         var writes = new AtomicInteger();
         var failing = new FailingOutbox(
                 kept.outbox(), _ -> false, note -> note(note, writes.incrementAndGet(), fatal, manner));

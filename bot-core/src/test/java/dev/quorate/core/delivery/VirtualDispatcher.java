@@ -12,7 +12,7 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
@@ -50,7 +50,7 @@ public final class VirtualDispatcher {
     private int crashes;
 
     public VirtualDispatcher() {
-        this(new MemoryJournal().store());
+        this(new MemoryAuditRecord().toStore());
     }
 
     public VirtualDispatcher(Store store) {

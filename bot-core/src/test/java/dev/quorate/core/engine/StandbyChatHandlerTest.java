@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
 import java.time.Instant;
@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 
 final class StandbyChatHandlerTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
-    private final MemoryJournal journal = new MemoryJournal();
+    private final MemoryAuditRecord journal = new MemoryAuditRecord();
     private final StandbyChatHandler handler =
-            new StandbyChatHandler(journal.store().inbox(), new Roster(Map.of()), clock);
+            new StandbyChatHandler(journal.toStore().inbox(), new MemoryPeople(Map.of()), clock);
 
     @Test
     void what_a_chat_delivers_is_kept_once_for_the_bot_that_leads() {
@@ -41,7 +41,7 @@ final class StandbyChatHandlerTest {
     }
 
     private List<IncomingMessage> kept() {
-        return journal.store().inbox().kept();
+        return journal.toStore().inbox().unclaimed();
     }
 
     private static IncomingMessage said(String account, int number) {

@@ -11,7 +11,7 @@ import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.rehearsal.MemoryInbox;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
@@ -31,7 +31,7 @@ final class StandbyConsoleHandlerTest {
     private Optional<String> leader = Optional.of("ada");
 
     private StandbyConsoleHandler on(Inbox kept) {
-        var people = new Roster(Map.of(ALICE, new Person("alice", Set.of("etcd-oncall"))));
+        var people = new MemoryPeople(Map.of(ALICE, new Person("alice", Set.of("etcd-oncall"))));
         return new StandbyConsoleHandler(chat, new Grammar(List.of()), kept, () -> leader, people, clock);
     }
 
@@ -42,7 +42,7 @@ final class StandbyConsoleHandlerTest {
     @Test
     void what_is_said_is_kept_for_the_leader_under_its_thread_and_nothing_is_answered() {
         on(inbox).handle(said("t1"));
-        assertThat(inbox.kept())
+        assertThat(inbox.unclaimed())
                 .containsExactly(new IncomingMessage(
                         ALICE,
                         new Place("console:ops", "t1"),
@@ -56,7 +56,7 @@ final class StandbyConsoleHandlerTest {
     void where_nobody_leads_it_is_refused_at_once_and_not_kept() {
         leader = Optional.empty();
         on(inbox).handle(said("t1"));
-        assertThat(inbox.kept()).isEmpty();
+        assertThat(inbox.unclaimed()).isEmpty();
         assertThat(chat.told()).singleElement().satisfies(told -> {
             assertThat(told.place()).isEqualTo(new Place("console:ops", "t1"));
             assertThat(told.notice()).isInstanceOf(Notice.Refused.class);
@@ -70,7 +70,7 @@ final class StandbyConsoleHandlerTest {
         leader = Optional.empty();
         var stop = new IncomingMessage(ALICE, new Place("console:ops", "t1"), "stop");
         on(inbox).handle(stop);
-        assertThat(inbox.kept()).extracting(IncomingMessage::text).containsExactly("stop");
+        assertThat(inbox.unclaimed()).extracting(IncomingMessage::text).containsExactly("stop");
         assertThat(chat.told()).singleElement().satisfies(told -> {
             assertThat(told.place()).isEqualTo(new Place("console:ops", "announcement"));
             assertThat(told.notice().text())
@@ -98,7 +98,7 @@ final class StandbyConsoleHandlerTest {
         for (var number = 0; number < 1_000; number++) {
             engine.handle(said("t" + number));
         }
-        assertThat(inbox.kept()).hasSize(60);
+        assertThat(inbox.unclaimed()).hasSize(60);
         assertThat(chat.told()).hasSize(940);
         assertThat(chat.told().getFirst().notice().text()).contains("Say it again more slowly");
     }
@@ -109,7 +109,7 @@ final class StandbyConsoleHandlerTest {
         engine.handle(said("t1"));
         var again = said("t1");
         assertThatThrownBy(() -> engine.handle(again)).isInstanceOf(IllegalStateException.class);
-        assertThat(inbox.kept()).hasSize(1);
+        assertThat(inbox.unclaimed()).hasSize(1);
     }
 
     private record Unreachable(Inbox inbox) implements Inbox {
@@ -129,8 +129,8 @@ final class StandbyConsoleHandlerTest {
         }
 
         @Override
-        public List<IncomingMessage> kept() {
-            return inbox.kept();
+        public List<IncomingMessage> unclaimed() {
+            return inbox.unclaimed();
         }
 
         @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
@@ -24,7 +24,8 @@ final class MessageThrottleTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-23T02:11:40Z"));
     private final MessageThrottle throttle = new MessageThrottle(
             new RateLimit(5, Duration.ofSeconds(2)),
-            new Roster(Map.of(ALICE, PERSON, ALICE_ELSEWHERE, PERSON, BOB, new Person("bob", Set.of("etcd-oncall")))),
+            new MemoryPeople(
+                    Map.of(ALICE, PERSON, ALICE_ELSEWHERE, PERSON, BOB, new Person("bob", Set.of("etcd-oncall")))),
             clock);
 
     @Test

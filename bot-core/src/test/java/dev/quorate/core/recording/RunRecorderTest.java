@@ -8,7 +8,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.CheckpointRecipients;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 final class RunRecorderTest {
     private final SettableClock clock = new SettableClock(SampleRuns.request().posted());
-    private final MemoryJournal journal = new MemoryJournal();
-    private final Notifier notifier = new Notifier(journal.store().outbox(), clock);
+    private final MemoryAuditRecord journal = new MemoryAuditRecord();
+    private final Notifier notifier = new Notifier(journal.toStore().outbox(), clock);
     private final RunRecorder runRecorder = new RunRecorder(
             journal,
             notifier,
@@ -34,7 +34,7 @@ final class RunRecorderTest {
     /// The database failed over to a server that had not received the last plan.
     @Test
     void a_plan_that_the_store_has_lost_holds_up_no_vote_on_another() {
-        var lost = new MemoryJournal();
+        var lost = new MemoryAuditRecord();
         var kept = new AtomicReference<AuditRecord>(lost);
         var failing = new RunRecorder(
                 new Failover(kept),

@@ -24,10 +24,10 @@ enum Fault {
     void inject(SimulatedHost host) {
         switch (this) {
             case KILL -> {
-                host.halt();
+                host.stopEtcd();
                 host.wanted = false;
             }
-            case WIPE -> host.wipe();
+            case WIPE -> host.wipeData();
             case FREEZE -> host.frozen = true;
             case THAW -> host.frozen = false;
             case REVIVE -> host.wanted = !host.masked;
@@ -43,11 +43,11 @@ enum Fault {
             case CORRUPT -> host.corrupt = true;
             case HEAL -> host.corrupt = false;
             case UNMOUNT -> {
-                host.halt();
+                host.stopEtcd();
                 host.mounted = false;
             }
             case GIVE_TO_ROOT -> {
-                host.halt();
+                host.stopEtcd();
                 host.owner = "root";
             }
             case POWER_ON -> {
@@ -63,8 +63,8 @@ enum Fault {
         host.masked = false;
         host.files.keySet().removeIf(path -> path.startsWith("/run/"));
         host.settingsFiles.clear();
-        host.reload();
-        host.halt();
+        host.reloadSystemd();
+        host.stopEtcd();
         host.wanted = host.enabled;
         host.dependents.values().forEach(unit -> unit.restart(host));
     }

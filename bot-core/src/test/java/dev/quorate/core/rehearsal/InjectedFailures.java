@@ -32,10 +32,10 @@ final class InjectedFailures {
             case ANSWER_LOST ->
                 new CallOutcome.Unknown(
                         "the answer was lost after " + act.get().getClass().getSimpleName());
-            case REQUEST_LOST -> new CallOutcome.Unknown(SimulatedEtcd.noAnswer(deadline));
+            case REQUEST_LOST -> new CallOutcome.Unknown(SimulatedEtcdApi.describeTimeout(deadline));
             case LATE -> {
                 late.add(new Late(clock.now().plus(lateness), act));
-                yield new CallOutcome.Unknown(SimulatedEtcd.noAnswer(deadline));
+                yield new CallOutcome.Unknown(SimulatedEtcdApi.describeTimeout(deadline));
             }
             case NOT_NOW -> new CallOutcome.NotNow("etcdserver: unhealthy cluster");
         };

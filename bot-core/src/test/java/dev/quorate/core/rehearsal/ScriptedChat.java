@@ -48,7 +48,7 @@ public final class ScriptedChat implements ChatPort.Live {
     }
 
     @Override
-    public boolean knows(String kind) {
+    public boolean ownsAccounts(String kind) {
         return accounts.test(kind);
     }
 

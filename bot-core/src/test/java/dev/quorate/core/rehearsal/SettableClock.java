@@ -25,7 +25,7 @@ public final class SettableClock implements Clock {
     }
 
     @Override
-    public synchronized String boot() {
+    public synchronized String bootId() {
         return "rehearsal " + boots;
     }
 

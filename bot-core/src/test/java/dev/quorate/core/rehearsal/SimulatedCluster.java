@@ -62,10 +62,10 @@ public final class SimulatedCluster extends RehearsalCluster {
     private final InjectedFailures mishaps;
 
     /// The last data of each member that ever ran, even if no disk has it any more.
-    private final Map<MemberId, SimulatedData> known = new HashMap<>();
+    private final Map<MemberId, SimulatedMemberData> known = new HashMap<>();
 
     /// What was last agreed on under the first cluster id.
-    private SimulatedData first;
+    private SimulatedMemberData first;
 
     /// The fewest healthy voters beyond a majority that there ever were; negative when quorum was lost.
     private int leastTolerance = Integer.MAX_VALUE;
@@ -81,7 +81,7 @@ public final class SimulatedCluster extends RehearsalCluster {
 
     /// Simulates another version. 2.3.8 has only the v2 API.
     public SimulatedCluster(ClusterName name, Size size, Version version, Clock clock) {
-        this(name, new SimulatedDatabases(new SimulatedWorld(size.kinds(), version, clock), clock));
+        this(name, new SimulatedDatabases(new SimulationState(size.kinds(), version, clock), clock));
     }
 
     private SimulatedCluster(ClusterName name, SimulatedDatabases databases) {
@@ -177,7 +177,7 @@ public final class SimulatedCluster extends RehearsalCluster {
     /// Puts a drop-in at this path on the host and makes systemd read it.
     public synchronized void leave(int number, String path, String content) {
         world.host(number).files.put(path, content);
-        world.host(number).reload();
+        world.host(number).reloadSystemd();
     }
 
     /// Stops etcd on the host and puts this member's log in its data directory, like a wrong disk or an old copy.
@@ -191,7 +191,7 @@ public final class SimulatedCluster extends RehearsalCluster {
     synchronized void inject(Fault fault, int number) {
         fault.inject(world.host(number));
         world.settle();
-        databaseControls.settle();
+        databaseControls.finishPendingWork();
     }
 
     /// A client writes one key, if there is a quorum.
@@ -207,7 +207,7 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     public synchronized void raise(Alarm alarm) {
-        world.agreed.alarms = SimulatedData.plus(world.agreed.alarms, alarm);
+        world.agreed.alarms = SimulatedMemberData.appendDistinct(world.agreed.alarms, alarm);
         world.settle();
     }
 
@@ -217,7 +217,10 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     public synchronized MemberId memberOn(int number) {
-        return world.agreed.find(world.host(number).peerUrl()).orElseThrow().id();
+        return world.agreed
+                .findMember(world.host(number).peerUrl())
+                .orElseThrow()
+                .id();
     }
 
     public synchronized MemberId leader() {
@@ -239,11 +242,12 @@ public final class SimulatedCluster extends RehearsalCluster {
     /// old ids. The others then return with their own data. Old disks and static lists both have the id from before
     /// any restore.
     public synchronized void comeBackAt(long revision, List<Integer> majority) {
-        world.hosts.forEach(SimulatedHost::halt);
-        var index = revision + SimulatedWorld.AHEAD;
-        var newest = first.newest.at(revision);
+        world.hosts.forEach(SimulatedHost::stopEtcd);
+        var index = revision + SimulationState.AHEAD;
+        var newest = first.newest.atRevision(revision);
         if (newest.revision < revision) {
-            newest = new SimulatedChange(newest, revision, new LogEntry(first.term, index, world.raft.nextNumber()));
+            newest = new SimulatedRevision(
+                    newest, revision, new LogEntry(first.term, index, world.raft.nextChangeNumber()));
         }
         for (var number : majority) {
             var data = world.copyFor(world.host(number), first);
@@ -252,8 +256,8 @@ public final class SimulatedCluster extends RehearsalCluster {
             data.index = index;
             world.host(number).data = Optional.of(data);
         }
-        majority.stream().map(world::host).filter(SimulatedHost::isDue).forEach(world::start);
-        world.raft.settle();
+        majority.stream().map(world::host).filter(SimulatedHost::isAboutToStart).forEach(world::start);
+        world.raft.electAndReplicate();
         world.settle();
     }
 
@@ -268,9 +272,9 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     @Override
-    synchronized void settle() {
+    synchronized void advance() {
         mishaps.arrive();
-        super.settle();
+        super.advance();
     }
 
     @Override
@@ -292,7 +296,7 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     private void recordState() {
-        first = world.agreed.cluster.equals(SimulatedWorld.FIRST_ID) ? world.agreed : first;
+        first = world.agreed.cluster.equals(SimulationState.FIRST_ID) ? world.agreed : first;
         world.hosts.forEach(host -> host.process.ifPresent(member -> known.put(member.data.member, member.data)));
         leastTolerance =
                 Math.min(leastTolerance, world.raft.quorum(world.agreed).failureTolerance());

@@ -11,13 +11,13 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
     private Object cluster = this;
 
     /// The history in each log that is still whole. Neither a compaction nor a defragmentation shortens a log.
-    private final Map<SimulatedData, Long> logs = new HashMap<>();
+    private final Map<SimulatedMemberData, Long> logs = new HashMap<>();
 
     private boolean isReplaying;
 
     private boolean defragmentsAtStart = true;
 
-    SimulatedDatabases(SimulatedWorld world, Clock clock) {
+    SimulatedDatabases(SimulationState world, Clock clock) {
         super(world, clock);
         world.onStart = this::open;
     }
@@ -38,7 +38,7 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
             history = historyBytes;
             quota = quotaBytes;
             world.hosts.forEach(host -> host.data.ifPresent(data -> logs.merge(data, historyBytes, Math::max)));
-            world.endpoints().forEach(url -> resize(url.address(), live + history + freeBytes));
+            world.endpoints().forEach(url -> setFileSize(url.address(), live + history + freeBytes));
             raiseIfFull();
         }
     }
@@ -55,8 +55,8 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
         synchronized (lock()) {
             world.leader()
                     .ifPresent(leader -> world.raft.commit(leader, data -> {
-                        data.append(world.raft.nextNumber(), clock.now());
-                        data.newest = data.newest.leaving(left);
+                        data.appendChange(world.raft.nextChangeNumber(), clock.now());
+                        data.newest = data.newest.withKeyCount(left);
                     }));
         }
     }
@@ -98,7 +98,7 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
         var settings = member.host.environment();
         if (member.data.index == 0) {
             world.raft.peersOf(member.data).stream()
-                    .filter(SimulatedMember::leads)
+                    .filter(SimulatedMember::isLeader)
                     .map(leader -> logs.getOrDefault(leader.data, 0L))
                     .filter(log -> log > 0)
                     .forEach(log -> {
@@ -145,11 +145,11 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
     }
 
     @Override
-    void settle() {
+    void finishPendingWork() {
         if (isReplaying) {
             isReplaying = false;
             raiseIfFull();
         }
-        super.settle();
+        super.finishPendingWork();
     }
 }

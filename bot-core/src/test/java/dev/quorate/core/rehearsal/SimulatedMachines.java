@@ -17,9 +17,9 @@ public final class SimulatedMachines {
     private static final String QUOTA = "/etc/systemd/system/etcd2.service.d/30-quota.conf";
 
     private final SimulatedCluster cluster;
-    private final SimulatedWorld world;
+    private final SimulationState world;
     private final Clock clock;
-    private final Map<SimulatedHost, SimulatedData> oldDisks = new HashMap<>();
+    private final Map<SimulatedHost, SimulatedMemberData> oldDisks = new HashMap<>();
 
     public SimulatedMachines(SimulatedCluster cluster, Clock clock) {
         this.cluster = cluster;
@@ -38,9 +38,9 @@ public final class SimulatedMachines {
             host.files.computeIfPresent(
                     SimulatedHost.CLOUDINIT,
                     (_, text) -> text.replaceFirst(".*ETCD_DISCOVERY.*\n", "")
-                            + SimulatedHost.setting("ETCD_INITIAL_CLUSTER", list)
-                            + SimulatedHost.setting("ETCD_INITIAL_CLUSTER_STATE", "new"));
-            host.reload();
+                            + SimulatedHost.environmentLine("ETCD_INITIAL_CLUSTER", list)
+                            + SimulatedHost.environmentLine("ETCD_INITIAL_CLUSTER_STATE", "new"));
+            host.reloadSystemd();
             Fault.WIPE.inject(host);
         }
         world.settle();
@@ -101,16 +101,16 @@ public final class SimulatedMachines {
     public void foundAlone(int number, int keys) {
         cluster.kill(number);
         var host = world.host(number);
-        var data = SimulatedData.found("alone", "default=" + host.peerUrl(), "default", clock.now())
+        var data = SimulatedMemberData.bootstrap("alone", "default=" + host.peerUrl(), "default", clock.now())
                 .orElseThrow();
-        IntStream.range(0, keys).forEach(_ -> data.append(world.raft.nextNumber(), clock.now()));
+        IntStream.range(0, keys).forEach(_ -> data.appendChange(world.raft.nextChangeNumber(), clock.now()));
         host.data = Optional.of(data);
         cluster.revive(number);
     }
 
     /// Changes the settings for the next start.
     public void setQuota(int number, long bytes) {
-        cluster.leave(number, QUOTA, "[Service]\n" + SimulatedHost.setting("ETCD_QUOTA_BACKEND_BYTES", bytes));
+        cluster.leave(number, QUOTA, "[Service]\n" + SimulatedHost.environmentLine("ETCD_QUOTA_BACKEND_BYTES", bytes));
     }
 
     /// A client writes a key to each cluster that has a leader. Returns the writes that were acknowledged.
@@ -119,8 +119,8 @@ public final class SimulatedMachines {
         return world.raft.leaders().stream()
                 .filter(leader -> leader.data.alarms.isEmpty())
                 .map(leader -> {
-                    var number = world.raft.nextNumber();
-                    world.raft.commit(leader, data -> data.append(number, clock.now()));
+                    var number = world.raft.nextChangeNumber();
+                    world.raft.commit(leader, data -> data.appendChange(number, clock.now()));
                     return number;
                 })
                 .toList();
@@ -170,7 +170,7 @@ public final class SimulatedMachines {
         return world.leader().filter(leader -> !leader.data.alarms.isEmpty()).isPresent();
     }
 
-    private static int[] changesIn(SimulatedData data) {
-        return data.newest.history().mapToInt(SimulatedChange::number).toArray();
+    private static int[] changesIn(SimulatedMemberData data) {
+        return data.newest.history().mapToInt(SimulatedRevision::number).toArray();
     }
 }

@@ -6,14 +6,14 @@ import java.util.Objects;
 
 /// Gives every host of a simulated cluster a unit that depends on etcd.
 public final class SimulatedUnits {
-    private final SimulatedWorld world;
+    private final SimulationState world;
     private final String name;
 
     /// `bound` chooses `BindsTo=` in place of `Requires=`.
     public SimulatedUnits(SimulatedCluster cluster, String name, boolean bound) {
         this.name = name;
         world = cluster.world;
-        world.hosts.forEach(host -> host.dependents.put(name, new SimulatedDependent(bound)));
+        world.hosts.forEach(host -> host.dependents.put(name, new SimulatedDependentUnit(bound)));
     }
 
     public List<State> states() {
@@ -35,7 +35,7 @@ public final class SimulatedUnits {
         world.settle();
     }
 
-    private SimulatedDependent on(SimulatedHost host) {
+    private SimulatedDependentUnit on(SimulatedHost host) {
         return Objects.requireNonNull(host.dependents.get(name));
     }
 }

@@ -13,7 +13,7 @@ import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.rehearsal.MemoryOutbox;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Entry;
@@ -51,7 +51,7 @@ final class ApproversTest {
     private ApproverVerifier approverCheck() {
         var notifier = new Notifier(new MemoryOutbox(), new SettableClock(NOW));
         notifier.connect(List.of(new ScriptedChat("console", "unix"), slack));
-        return new ApproverVerifier(new Roster(people), notifier);
+        return new ApproverVerifier(new MemoryPeople(people), notifier);
     }
 
     private Optional<String> objection(Progress run) {

@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class FiringAlertsTest {
-    private final Outbox outbox = new MemoryJournal().store().outbox();
+    private final Outbox outbox = new MemoryAuditRecord().toStore().outbox();
 
     private static FiringAlerts alertsIn(Outbox store) {
         return new FiringAlerts(
@@ -33,7 +33,7 @@ final class FiringAlertsTest {
                         _ -> Planner.NONE,
                         (_, _) -> {},
                         new Notebook(store),
-                        new Roster(Map.of()),
+                        new MemoryPeople(Map.of()),
                         new SettableClock(Instant.EPOCH)));
     }
 

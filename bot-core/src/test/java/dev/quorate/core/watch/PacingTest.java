@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
@@ -78,7 +78,7 @@ final class PacingTest {
                 .isTrue();
         var etcd = new SimulatedCluster(new ClusterName("prod"), 3, clock);
         var cluster = new ClusterPorts(etcd.inventory(List.of("console:ops")), etcd, etcd);
-        var notebook = new Notebook(new MemoryJournal().store().outbox());
+        var notebook = new Notebook(new MemoryAuditRecord().toStore().outbox());
         var around = new Surroundings(
                 seen -> seen,
                 _ -> SnapshotScheduleState.UNKNOWN,
@@ -87,7 +87,7 @@ final class PacingTest {
                 _ -> Planner.NONE,
                 (_, _) -> {},
                 notebook,
-                new Roster(Map.of()),
+                new MemoryPeople(Map.of()),
                 clock);
         var history = new History(url -> url);
         var glances = new Glances(cluster, around, history, pacing, Duration.ZERO);

@@ -13,8 +13,8 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.RehearsalCluster;
-import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.deploy.record.PageTexts;
 import dev.quorate.http.HttpListener;
@@ -64,7 +64,7 @@ final class RehearsalStage implements AutoCloseable {
         this.clock = clock;
         cluster = new RehearsalCluster(NAME, 3, clock);
         var inventory = cluster.inventory(List.of(ROOM));
-        var people = new Roster(Stream.of("alice", "bob", "carol")
+        var people = new MemoryPeople(Stream.of("alice", "bob", "carol")
                 .collect(Collectors.toMap(RehearsalStage::account, name -> new Person(name, Set.of(GROUP)))));
         engine = new Engine(
                 new EngineParts(

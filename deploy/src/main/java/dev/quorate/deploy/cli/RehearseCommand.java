@@ -7,7 +7,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.deploy.wiring.QuietLog;
@@ -52,7 +52,7 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
 
     @Override
     public int run() throws InterruptedException {
-        return serve(new MemoryJournal().store(), _ -> {
+        return serve(new MemoryAuditRecord().toStore(), _ -> {
             LOG.info(
                     "quorate {} ready, 1 rehearsal cluster, console at {}",
                     Build.running().version(),

@@ -52,7 +52,7 @@ public final class RunExport {
 
     /// Lets Markdown and HTML tell of the incidents that the run was part of. One that cannot be read is left out.
     public RunExport withIncidents(IncidentRecord recorded, AuditRecord auditRecord) {
-        for (var id : recorded.withPlan(last.run())) {
+        for (var id : recorded.openDuring(last.run())) {
             try {
                 incidents.add(new IncidentExport(IncidentHistory.read(id, recorded, auditRecord), veil));
             } catch (StoreException e) {

@@ -14,7 +14,7 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.IncidentRecord;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.watch.Notebook;
 import dev.quorate.core.watch.Quiets;
@@ -96,7 +96,7 @@ final class StorelessWatch implements AutoCloseable {
     }
 
     private void watch(List<ChatPort.Live> consoles) throws ConnectionBlocked {
-        var store = new MemoryJournal().store();
+        var store = new MemoryAuditRecord().toStore();
         incidents = store.incidents();
         var paging = new PagingWiring(configuration.paging());
         opened.push(paging);

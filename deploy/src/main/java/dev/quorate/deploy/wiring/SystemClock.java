@@ -26,7 +26,7 @@ public final class SystemClock implements Clock {
 
     /// On Linux the `elapsed` counter runs from the machine's boot and is the same for every process.
     @Override
-    public String boot() {
+    public String bootId() {
         return BOOT;
     }
 

@@ -7,7 +7,7 @@ import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Entry;
@@ -75,13 +75,13 @@ final class OlderRecordTest {
     }
 
     private final class Restarted implements AutoCloseable {
-        private final MemoryJournal journal = new MemoryJournal();
+        private final MemoryAuditRecord journal = new MemoryAuditRecord();
         private final ScriptedChat chat = new ScriptedChat("console");
         private final Engine engine;
 
         Restarted(List<Entry> record, KeptCluster cluster, RecordContinuity continuity) throws InterruptedException {
             record.forEach(entry -> journal.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event()));
-            engine = RehearsalBot.builder(clock, journal.store())
+            engine = RehearsalBot.builder(clock, journal.toStore())
                     .clusters(List.of(cluster.watched(List.of(ROOM.room()))))
                     .rule(RehearsalBot.approvals(1))
                     .onCall("alice", "bob")

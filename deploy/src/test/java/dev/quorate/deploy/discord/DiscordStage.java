@@ -14,8 +14,8 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
@@ -43,7 +43,7 @@ final class DiscordStage implements AutoCloseable {
     static final String NOBODY = "1000000000000000009";
 
     private final SettableClock clock = new SettableClock(Instant.now());
-    private final Store store = new MemoryJournal().store();
+    private final Store store = new MemoryAuditRecord().toStore();
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod"), 3, clock);
     private final HeldCluster held = new HeldCluster(cluster);
     private final FakeDiscord discord;
@@ -87,9 +87,9 @@ final class DiscordStage implements AutoCloseable {
         return new DiscordStage(FakeDiscord.start(new WallClock()), decorator);
     }
 
-    private static Roster roster() {
+    private static MemoryPeople roster() {
         var oncall = Set.of("etcd-oncall");
-        return new Roster(Map.of(
+        return new MemoryPeople(Map.of(
                 new Account("discord", ALICE), new dev.quorate.core.approval.Person("alice", oncall),
                 new Account("discord", BOB), new dev.quorate.core.approval.Person("bob", oncall)));
     }

@@ -9,8 +9,8 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -48,8 +48,8 @@ public final class Scene implements AutoCloseable {
     private final Engine engine;
 
     /// - `rooms`: the rooms of each cluster
-    public Scene(Roster roster, Map<String, List<String>> rooms) {
-        var memory = new MemoryJournal().store();
+    public Scene(MemoryPeople memoryPeople, Map<String, List<String>> rooms) {
+        var memory = new MemoryAuditRecord().toStore();
         outbox = new KeptOutbox(memory.outbox());
         store = new Store(memory.journal(), outbox, memory.inbox());
         rooms.keySet().forEach(name -> clusters.put(name, new HeldCluster(cluster(name, clock))));
@@ -59,7 +59,7 @@ public final class Scene implements AutoCloseable {
         // A forger makes a thousand attempts, and each must be refused for its own reason, not by the rate limit.
         engine = RehearsalBot.builder(clock, store)
                 .clusters(watched)
-                .people(roster)
+                .people(memoryPeople)
                 .withoutRateLimit()
                 .build();
     }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.incidents;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,8 +21,8 @@ record Engineer(int number) {
         return "1300000000000000%03d".formatted(number);
     }
 
-    static Roster roster() {
-        return new Roster(Stream.concat(Incident.everybody().stream(), Stream.of(FLOODER))
+    static MemoryPeople roster() {
+        return new MemoryPeople(Stream.concat(Incident.everybody().stream(), Stream.of(FLOODER))
                 .flatMap(Engineer::accounts)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }

@@ -7,7 +7,7 @@ import dev.quorate.chat.mattermost.MattermostChat;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.port.People;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MattermostTest {
     private final FakeMattermost server = new FakeMattermost();
     private final Scene scene = new Scene(
-            new Roster(Stream.of("alice", "bob", "carol")
+            new MemoryPeople(Stream.of("alice", "bob", "carol")
                     .collect(Collectors.toMap(
                             name -> new People.Account("mattermost", FakeMattermost.id(name)),
                             name -> new Person(name, Set.of("etcd-oncall"))))),

@@ -19,7 +19,7 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.port.People;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -118,7 +118,7 @@ final class BrowserTest {
             var run = new RunId("hostile");
             stage.copy(real, run, BrowserTest::hostile);
             stage.configure(
-                    new Roster(Map.of(new People.Account("unix", "alice"), new Person(HOSTILE, Set.of()))),
+                    new MemoryPeople(Map.of(new People.Account("unix", "alice"), new Person(HOSTILE, Set.of()))),
                     Optional.empty());
             var typed = URLEncoder.encode(HOSTILE, StandardCharsets.UTF_8);
             check(

@@ -18,8 +18,8 @@ import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.redaction.Redactor;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -69,7 +69,7 @@ final class PageStage implements Board, AutoCloseable {
     static final String SECRET = "marmalade-on-toast";
 
     final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T03:04:00Z"));
-    final Store store = new MemoryJournal().store();
+    final Store store = new MemoryAuditRecord().toStore();
 
     private final Map<String, HeldCluster> clusters = new LinkedHashMap<>();
     private final Map<String, Inventory> inventories = new LinkedHashMap<>();
@@ -109,8 +109,8 @@ final class PageStage implements Board, AutoCloseable {
         configure(people("alice", "bob"), Optional.empty());
     }
 
-    static Roster people(String... names) {
-        return new Roster(Stream.of(names)
+    static MemoryPeople people(String... names) {
+        return new MemoryPeople(Stream.of(names)
                 .collect(Collectors.toMap(
                         PageStage::account, name -> new Person(name, Set.of("etcd-oncall", "only-" + name)))));
     }

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -60,7 +60,7 @@ final class TwoPeopleTest {
     Path temporary;
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
-    private final MemoryJournal journal = new MemoryJournal();
+    private final MemoryAuditRecord journal = new MemoryAuditRecord();
 
     @Test
     void of_all_pairs_of_accounts_those_of_two_people_count_and_no_other() {
@@ -162,7 +162,7 @@ final class TwoPeopleTest {
         cluster.wipe(2);
         var configuration = configuration();
         var rooms = configuration.clusters().getFirst().inventory().rooms();
-        var engine = RehearsalBot.builder(clock, journal.store())
+        var engine = RehearsalBot.builder(clock, journal.toStore())
                 .cluster(cluster.inventory(rooms), cluster)
                 .rule(rule)
                 .people(configuration.people())

@@ -84,7 +84,7 @@ final class StandbyConsolesTest {
         assertThat(cluster.acts())
                 .filteredOn(act -> act.startsWith("RemoveMember["))
                 .hasSize(1);
-        assertThat(record.inbox().kept()).isEmpty();
+        assertThat(record.inbox().unclaimed()).isEmpty();
         assertThat(bea.leadership() + cid.leadership()).isZero();
     }
 
@@ -123,13 +123,13 @@ final class StandbyConsolesTest {
         var term = ghost.lead().orElseThrow();
         var bea = standingBy("bea", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
         var early = bea.says("alice", ASK);
-        Await.until("what is kept for it", () -> !record.inbox().kept().isEmpty());
+        Await.until("what is kept for it", () -> !record.inbox().unclaimed().isEmpty());
         letTheLeaseRunOut();
         assertThat(ends(bea.says("alice", ASK), 1)).contains("no other bot is active", "kept nothing of it");
         term.giveBack();
         assertThat(ends(early, 3)).contains("restarted before it answered; ask again");
         Await.until("a new leader", () -> bea.leadership() == 1);
-        assertThat(record.inbox().kept()).isEmpty();
+        assertThat(record.inbox().unclaimed()).isEmpty();
         assertThat(record.runs()).isEmpty();
         assertThat(ends(bea.says("bob", "whoami"), 0)).contains("bob");
     }

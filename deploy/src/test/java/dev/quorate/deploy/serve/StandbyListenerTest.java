@@ -138,7 +138,7 @@ final class StandbyListenerTest {
         assertThat(cluster.acts())
                 .filteredOn(act -> act.startsWith("RemoveMember["))
                 .hasSize(1);
-        assertThat(record.inbox().kept()).isEmpty();
+        assertThat(record.inbox().unclaimed()).isEmpty();
         assertThat(bea.leadership()).isZero();
         assertThat(slack.violations()).isEmpty();
     }

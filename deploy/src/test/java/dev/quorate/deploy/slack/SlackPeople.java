@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.deploy.forgery.Speaker;
 import java.util.Arrays;
 import java.util.Map;
@@ -68,8 +68,8 @@ enum SlackPeople implements Speaker {
     }
 
     /// All but Dave may approve, as far as the configuration goes. Everybody has a login of their name.
-    static Roster roster() {
-        return new Roster(Arrays.stream(values())
+    static MemoryPeople roster() {
+        return new MemoryPeople(Arrays.stream(values())
                 .filter(one -> !one.person.isEmpty())
                 .flatMap(one -> Stream.of(new Account("slack", one.id), new Account("unix", one.person))
                         .map(account -> Map.entry(account, one.known())))

@@ -9,7 +9,7 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.delivery.RemoteChat;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -187,7 +187,7 @@ final class SlackStoryTest {
                 var chat = new SlackChat(
                         SlackFixture.settings(other),
                         new RemoteChat.Dependencies(
-                                new MemoryJournal().store(),
+                                new MemoryAuditRecord().toStore(),
                                 _ -> List.of(),
                                 stage.scene().engine()::chooseEndpoint,
                                 new WallClock()))) {

@@ -8,7 +8,7 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
@@ -141,13 +141,13 @@ final class ReleasedStore {
         return cluster.watched(List.of("console:" + name, slack));
     }
 
-    private static Roster people() {
+    private static MemoryPeople people() {
         var accounts = new HashMap<Account, Person>();
         for (var name : List.of("alice", "bob", "carol")) {
             var person = new Person(name, Set.of("etcd-oncall"));
             accounts.put(new Account("unix", name), person);
             accounts.put(new Account("slack", "U0" + name.toUpperCase(Locale.ROOT)), person);
         }
-        return new Roster(accounts);
+        return new MemoryPeople(accounts);
     }
 }

@@ -20,7 +20,7 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
@@ -168,7 +168,7 @@ final class ReleasedThreadsTest {
         BOB.forEach((chat, id) -> people.put(new Account(chat, id), new Person("bob", oncall)));
         return RehearsalBot.builder(clock, store)
                 .clusters(List.of(watched("waiting"), watched("halfway")))
-                .people(new Roster(people))
+                .people(new MemoryPeople(people))
                 .build();
     }
 

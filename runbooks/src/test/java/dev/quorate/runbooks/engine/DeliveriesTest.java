@@ -55,7 +55,7 @@ final class DeliveriesTest {
             bot.cluster.wipe(2);
             bot.runs("replace member 10.0.1.2");
             bot.awaits(RunState.DONE);
-            assertThat(bot.journal.store().outbox().pending("console", 0, 1)).isEmpty();
+            assertThat(bot.journal.toStore().outbox().pending("console", 0, 1)).isEmpty();
         }
     }
 
@@ -216,7 +216,7 @@ final class DeliveriesTest {
     }
 
     private static Inbox inbox(OutboxBot room) {
-        return room.journal.store().inbox();
+        return room.journal.toStore().inbox();
     }
 
     /// An inbox on a full disk.
@@ -235,7 +235,7 @@ final class DeliveriesTest {
         public void markDone(IncomingMessage incoming) {}
 
         @Override
-        public List<IncomingMessage> kept() {
+        public List<IncomingMessage> unclaimed() {
             return List.of();
         }
 

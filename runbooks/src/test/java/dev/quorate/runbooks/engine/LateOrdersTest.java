@@ -49,9 +49,9 @@ final class LateOrdersTest {
         try (var room = stopped()) {
             var resume = room.said("carol", "resume", Addressing.ADDRESSED);
             room.dies();
-            room.journal.store().inbox().add(resume, room.clock.now());
+            room.journal.toStore().inbox().add(resume, room.clock.now());
             var stop = room.said("carol", "stop", Addressing.ADDRESSED);
-            room.journal.store().inbox().add(stop, room.clock.now());
+            room.journal.toStore().inbox().add(stop, room.clock.now());
             room.returns();
             assertThat(room.await(outboxEntry -> outboxEntry.place().equals(resume.place()))
                             .text())
@@ -72,7 +72,7 @@ final class LateOrdersTest {
             room.awaitEmptyInbox();
             var denial = room.said("carol", "deny " + plan + " because no", Addressing.ADDRESSED);
             room.dies();
-            room.journal.store().inbox().add(denial, room.clock.now());
+            room.journal.toStore().inbox().add(denial, room.clock.now());
             room.doubts = (_, _) -> {
                 room.looksForWhatOthersKept();
                 return Optional.empty();
@@ -105,9 +105,9 @@ final class LateOrdersTest {
         }
 
         @Override
-        public List<IncomingMessage> kept() {
+        public List<IncomingMessage> unclaimed() {
             looks.incrementAndGet();
-            return inbox.kept();
+            return inbox.unclaimed();
         }
 
         @Override

@@ -75,7 +75,7 @@ final class OldVotesTest {
             var plan = room.plan();
             room.dies();
             room.journal
-                    .store()
+                    .toStore()
                     .inbox()
                     .add(room.said("bob", "approve " + plan, Addressing.ADDRESSED), room.clock.now());
 

@@ -12,8 +12,8 @@ import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -35,8 +35,8 @@ final class SharedChatTest {
     private final SettableClock clock = new SettableClock(RehearsalBot.START);
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
     private final PortInterceptor interceptor = new PortInterceptor(cluster);
-    private final Store store = new MemoryJournal().store();
-    private final Roster people = RehearsalBot.roster(List.of("unix"), "alice", "bob");
+    private final Store store = new MemoryAuditRecord().toStore();
+    private final MemoryPeople people = RehearsalBot.roster(List.of("unix"), "alice", "bob");
     private final ScriptedChat here = new ScriptedChat("console");
     private final ScriptedChat there = new ScriptedChat("console");
     private final StandbyRelay relay =
@@ -166,7 +166,7 @@ final class SharedChatTest {
     void what_was_begun_when_the_leader_died_is_said_to_be_broken() {
         leading.close();
         says("alice", "status", "t1");
-        store.inbox().claim(store.inbox().kept().getFirst());
+        store.inbox().claim(store.inbox().unclaimed().getFirst());
         leading = opened();
         relay.showNewEntries();
         assertThat(there.told())

@@ -130,7 +130,7 @@ final class SmallQuestionsTest {
                     "--endpoints=https://root:s3cret@h:2379")) {
                 room.hears(room.said("alice", "etcdctl " + secret + " alarm disarm", Addressing.ADDRESSED));
             }
-            assertThat(room.journal.store().inbox().kept())
+            assertThat(room.journal.toStore().inbox().unclaimed())
                     .hasSize(5)
                     .noneMatch(kept -> kept.text().contains("s3cret"));
             room.dies();

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
@@ -43,7 +43,7 @@ final class StartupObservationTest {
                         new Slow(cluster, view -> after(together, view)),
                         cluster))
                 .toList();
-        var store = new MemoryJournal().store();
+        var store = new MemoryAuditRecord().toStore();
         try (var engine = RehearsalBot.builder(clock, store).clusters(clusters).build()) {
             assertThat(engine.observeAtStart()).hasSize(4);
         }
@@ -65,7 +65,7 @@ final class StartupObservationTest {
                     return new ClusterPorts(cluster.inventory(List.of("console:ops")), cold, cluster);
                 })
                 .toList();
-        try (var engine = RehearsalBot.builder(clock, new MemoryJournal().store())
+        try (var engine = RehearsalBot.builder(clock, new MemoryAuditRecord().toStore())
                 .clusters(clusters)
                 .build()) {
             assertThat(engine.observeAtStart()).hasSize(count).allMatch(line -> line.contains(" is healthy"));

@@ -73,7 +73,7 @@ final class StopsTest {
     void a_stop_that_was_said_while_no_bot_was_there_is_handled_before_anything_runs() throws Exception {
         try (var room = new OutboxBot()) {
             var plan = parked(room);
-            var inbox = room.journal.store().inbox();
+            var inbox = room.journal.toStore().inbox();
             inbox.add(room.said("carol", "deny " + plan + " because no", Addressing.ADDRESSED), room.clock.now());
             inbox.add(room.said("bob", "stop", Addressing.ADDRESSED), room.clock.now());
             var slow = new CountDownLatch(1);
@@ -95,7 +95,7 @@ final class StopsTest {
     void a_stop_that_was_begun_and_not_put_on_record_is_handled_again() throws Exception {
         try (var room = new OutboxBot()) {
             parked(room);
-            var inbox = room.journal.store().inbox();
+            var inbox = room.journal.toStore().inbox();
             var stop = room.said("bob", "stop", Addressing.ADDRESSED);
             inbox.add(stop, room.clock.now());
             inbox.claim(stop);

@@ -100,7 +100,7 @@ final class MemoryBot implements ChatPort.Live {
     }
 
     @Override
-    public boolean knows(String accounts) {
+    public boolean ownsAccounts(String accounts) {
         return true;
     }
 

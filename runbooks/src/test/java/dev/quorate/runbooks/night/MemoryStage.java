@@ -9,7 +9,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.runbooks.simulation.Time;
@@ -52,7 +52,7 @@ class MemoryStage implements Stage {
     private final Clock clock = time.clock(this::stretch);
     private final SimulatedCluster cluster;
     private final SimulatedMachines machines;
-    private final Store memory = new MemoryJournal().store();
+    private final Store memory = new MemoryAuditRecord().toStore();
     private final FailingStore disk = new FailingStore(memory, Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
     private final Queue<Line> room = new ArrayDeque<>();
     private final BitSet acknowledged = new BitSet();

@@ -8,7 +8,7 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
@@ -39,8 +39,8 @@ final class History implements AutoCloseable {
     private final int approvals;
     private final Machines machines = new Machines();
     private final SimulatedCluster cluster;
-    private final MemoryJournal journal = new MemoryJournal();
-    private final Store store = journal.store();
+    private final MemoryAuditRecord journal = new MemoryAuditRecord();
+    private final Store store = journal.toStore();
     private final LossyChat slack = new LossyChat();
     private final Map<RunId, ApprovalModel> promises = new HashMap<>();
     private final Map<RunId, Progress> folded = new HashMap<>();
@@ -335,7 +335,7 @@ final class History implements AutoCloseable {
     }
 
     private boolean isOurs(Progress run) {
-        return run.request().origin().boot().equals(machines.clock(machine).boot());
+        return run.request().origin().boot().equals(machines.clock(machine).bootId());
     }
 
     /// Plays events during the snapshot, which changes nothing yet.

@@ -60,7 +60,7 @@ final class Machines {
             }
 
             @Override
-            public String boot() {
+            public String bootId() {
                 return "machine " + machine;
             }
 

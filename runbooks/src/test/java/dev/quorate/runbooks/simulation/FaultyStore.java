@@ -98,8 +98,8 @@ record FaultyStore(World world, SimulatedProcess process) implements AuditRecord
     }
 
     @Override
-    public List<IncomingMessage> kept() {
-        return world.memory.inbox().kept();
+    public List<IncomingMessage> unclaimed() {
+        return world.memory.inbox().unclaimed();
     }
 
     @Override

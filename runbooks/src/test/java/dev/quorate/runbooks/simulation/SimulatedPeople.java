@@ -8,7 +8,7 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox.Outgoing;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -40,7 +40,7 @@ final class SimulatedPeople {
         askers = new ConcurrentAskers(world, this);
     }
 
-    static Roster roster() {
+    static MemoryPeople roster() {
         var people = new HashMap<Account, Person>();
         for (var chat : CHATS) {
             for (var name : List.of("alice", "bob", "carol")) {
@@ -48,7 +48,7 @@ final class SimulatedPeople {
             }
             people.put(new Account(chat, "dave"), new Person("dave", Set.of()));
         }
-        return new Roster(people);
+        return new MemoryPeople(people);
     }
 
     void asks(String who, String what, Duration when) {

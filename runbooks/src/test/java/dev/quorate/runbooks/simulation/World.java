@@ -9,7 +9,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.run.Entry;
@@ -40,7 +40,7 @@ final class World {
     final Random random;
     final FaultOdds odds;
     final Time time = new Time();
-    final Store memory = new MemoryJournal().store();
+    final Store memory = new MemoryAuditRecord().toStore();
     final SimulatedCluster cluster;
     final Latencies latencies;
     final InvariantChecker checker = new InvariantChecker(this);

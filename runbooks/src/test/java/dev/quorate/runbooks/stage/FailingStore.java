@@ -147,8 +147,8 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
     }
 
     @Override
-    public List<IncidentId> withPlan(RunId run) {
-        return store.incidents().withPlan(run);
+    public List<IncidentId> openDuring(RunId run) {
+        return store.incidents().openDuring(run);
     }
 
     @Override
@@ -197,8 +197,8 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
     }
 
     @Override
-    public List<IncomingMessage> kept() {
-        return store.inbox().kept();
+    public List<IncomingMessage> unclaimed() {
+        return store.inbox().unclaimed();
     }
 
     @Override

@@ -63,7 +63,7 @@ public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, Pe
 
     public OutboxBot(UnaryOperator<Store> wrapped) {
         super("prod-eu", START);
-        store = wrapped.apply(journal.store());
+        store = wrapped.apply(journal.toStore());
         rooms = List.of(CONSOLE_ROOM, ROOM);
         entries = entry -> watches ? List.of(entry) : List.of();
         configuration.store(store).people(this).rule(rule);

@@ -28,8 +28,8 @@ import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -71,7 +71,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
     public final SettableClock clock;
     public final SimulatedCluster cluster;
     public final PortInterceptor interceptor;
-    public final MemoryJournal journal = new MemoryJournal();
+    public final MemoryAuditRecord journal = new MemoryAuditRecord();
 
     /// Takes effect at the next start, like the fields below it. Its clusters come from `entries`.
     public final Builder configuration;
@@ -120,7 +120,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
         cluster = new SimulatedCluster(
                 new ClusterName(name), size, Version.parse(version).orElseThrow(), clock);
         interceptor = new PortInterceptor(cluster);
-        configuration = builder(clock, journal.store());
+        configuration = builder(clock, journal.toStore());
     }
 
     /// Creates a bot with a cluster of three members. Configure it, then call `start`.
@@ -140,7 +140,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
         private List<ClusterPorts> clusters = List.of();
         private List<Runbook> runbooks = Runbooks.all();
         private ApprovalPolicy policy = ApprovalPolicy.defaults();
-        private People people = new Roster(Map.of(
+        private People people = new MemoryPeople(Map.of(
                 new Account("unix", "alice"), new Person("alice", ON_CALL),
                 new Account("slack", "U1"), new Person("alice", ON_CALL),
                 new Account("unix", "bob"), new Person("bob", ON_CALL),
@@ -231,12 +231,12 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
     }
 
     /// People who are on call, and have an account of their name in each of these chats.
-    public static Roster roster(List<String> chats, String... names) {
+    public static MemoryPeople roster(List<String> chats, String... names) {
         var people = new HashMap<Account, Person>();
         for (var name : names) {
             chats.forEach(kind -> people.put(new Account(kind, name), new Person(name, ON_CALL)));
         }
-        return new Roster(people);
+        return new MemoryPeople(people);
     }
 
     public ClusterPorts watched() {
@@ -314,7 +314,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
                 ? chat.told().stream()
                         .map(told -> new Outgoing(told.place(), told.notice()))
                         .toList()
-                : journal.store().outbox().pending(chatName, 0, 10_000).stream()
+                : journal.toStore().outbox().pending(chatName, 0, 10_000).stream()
                         .map(OutboxEntry::outgoing)
                         .toList();
     }

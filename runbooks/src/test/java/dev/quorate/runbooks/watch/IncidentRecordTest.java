@@ -24,7 +24,7 @@ final class IncidentRecordTest {
     IncidentRecordTest() throws InterruptedException {}
 
     private List<Incident> recorded() {
-        var incidents = bot.journal.store().incidents();
+        var incidents = bot.journal.toStore().incidents();
         return incidents.all().reversed().stream()
                 .map(id -> new Incident(incidents.entries(id)))
                 .toList();
@@ -113,7 +113,7 @@ final class IncidentRecordTest {
         bot.cluster().kill(2);
         bot.seconds(20);
         // The notes of the messages are lost too, so that only the record knows of the incident.
-        bot.journal.store().outbox().markDelivered("watch", List.of(), Map.of("told/prod", ""));
+        bot.journal.toStore().outbox().markDelivered("watch", List.of(), Map.of("told/prod", ""));
         bot.cluster().revive(2);
         bot.restarts();
         bot.seconds(10);
@@ -184,7 +184,7 @@ final class IncidentRecordTest {
     @Test
     void a_stored_history_that_is_damaged_stops_no_call() throws InterruptedException {
         bot.restartsAfter(() ->
-                bot.journal.store().outbox().markDelivered("watch", List.of(), Map.of("history/prod", "sizes x")));
+                bot.journal.toStore().outbox().markDelivered("watch", List.of(), Map.of("history/prod", "sizes x")));
         bot.cluster().kill(2);
         bot.seconds(20);
         assertThat(bot.calls()).hasSize(1);

@@ -14,7 +14,7 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
@@ -89,7 +89,7 @@ final class RunningWatchTest {
 
     private Engine watchEvery(Duration every) {
         var clusterPorts = new ClusterPorts(cluster.inventory(List.of("console:ops")), new Ports(), new Ports());
-        var engine = RehearsalBot.builder(clock, new MemoryJournal().store())
+        var engine = RehearsalBot.builder(clock, new MemoryAuditRecord().toStore())
                 .clusters(List.of(clusterPorts))
                 .onCall()
                 .watch(new WatchSettings(Map.of(PROD, Set.of()), false, every))

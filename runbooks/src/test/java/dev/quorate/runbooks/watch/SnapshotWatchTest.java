@@ -15,8 +15,8 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.IncidentRecord;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.watch.ClusterView;
@@ -173,8 +173,9 @@ final class SnapshotWatchTest {
     }
 
     private Watch watch(Map<ClusterName, Set<String>> onCall) {
-        var notebook = new Notebook(new MemoryJournal().store().outbox());
-        var people = new Roster(Map.of(new People.Account("unix", "alice"), new Person("alice", Set.of("oncall"))));
+        var notebook = new Notebook(new MemoryAuditRecord().toStore().outbox());
+        var people =
+                new MemoryPeople(Map.of(new People.Account("unix", "alice"), new Person("alice", Set.of("oncall"))));
         return new Watch(
                 List.of(new ClusterPorts(cluster.inventory(List.of("console:ops")), cluster, hosts)),
                 new WatchSettings(onCall, true, WatchSettings.EVERY),

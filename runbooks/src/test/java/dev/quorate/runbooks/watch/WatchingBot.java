@@ -12,8 +12,8 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -44,7 +44,7 @@ final class WatchingBot implements AutoCloseable {
     record Site(SimulatedCluster cluster, Gauges etcd, PortInterceptor hosts) {}
 
     final SettableClock clock;
-    final MemoryJournal journal;
+    final MemoryAuditRecord journal;
     final ScriptedChat chat;
     final List<Site> sites = new ArrayList<>();
     final FailingStore disk;
@@ -56,7 +56,7 @@ final class WatchingBot implements AutoCloseable {
         clock = bot.clock;
         journal = bot.journal;
         chat = bot.chat;
-        disk = new FailingStore(journal.store(), Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
+        disk = new FailingStore(journal.toStore(), Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
         pager = new FakePager(clock);
         for (var name : names) {
             var cluster = sites.isEmpty() ? bot.cluster : new SimulatedCluster(new ClusterName(name), 3, clock);
@@ -67,7 +67,7 @@ final class WatchingBot implements AutoCloseable {
         var onCall = Stream.of(names)
                 .filter(_ -> speaks)
                 .collect(Collectors.toMap(ClusterName::new, _ -> Set.of("etcd-oncall")));
-        var people = new Roster(Map.of(
+        var people = new MemoryPeople(Map.of(
                 new People.Account("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
                 new People.Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
                 new People.Account("unix", "dave"), new Person("dave", Set.of())));
@@ -82,7 +82,7 @@ final class WatchingBot implements AutoCloseable {
                         disk,
                         Disk.ENDLESS,
                         HostOutputSpool.NONE,
-                        journal.store().sightings(),
+                        journal.toStore().sightings(),
                         disk))
                 .rule(RehearsalBot.approvals(1))
                 .people(people)

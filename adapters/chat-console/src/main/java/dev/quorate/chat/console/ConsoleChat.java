@@ -92,7 +92,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     /// Knows only Unix accounts, because the kernel identifies the clients.
     @Override
-    public boolean knows(String accounts) {
+    public boolean ownsAccounts(String accounts) {
         return accounts.equals("unix");
     }
 

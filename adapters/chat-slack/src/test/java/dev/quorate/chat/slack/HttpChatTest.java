@@ -11,7 +11,7 @@ import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.Outbox.Outgoing;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class HttpChatTest {
     @Test
     void a_mention_through_http_is_answered_to_the_asker_alone() throws Exception {
         var clock = new WallClock();
-        var store = new MemoryJournal().store();
+        var store = new MemoryAuditRecord().toStore();
         var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
         try (var slack = FakeSlack.start(clock)) {
             slack.channel(CHANNEL, "U024BE7LH", "U024BE7LJ");

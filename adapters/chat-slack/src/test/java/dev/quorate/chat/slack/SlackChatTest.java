@@ -17,7 +17,7 @@ import dev.quorate.core.delivery.Samples;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
@@ -44,7 +44,7 @@ final class SlackChatTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final Url VIA = new Url("http", "10.0.1.1", 2379);
 
-    private final Store store = new MemoryJournal().store();
+    private final Store store = new MemoryAuditRecord().toStore();
     private final List<Entry> entries = new ArrayList<>();
 
     @Test

@@ -23,7 +23,7 @@ public interface Inbox {
     void markDone(IncomingMessage incoming);
 
     /// Returns the stored deliveries that were not started, oldest first. Another bot may have stored them.
-    List<IncomingMessage> kept();
+    List<IncomingMessage> unclaimed();
 
     /// Returns the stored deliveries that are not done, oldest first. Forgets those older than REMEMBERED.
     List<UnfinishedMessage> unfinished(Instant now);

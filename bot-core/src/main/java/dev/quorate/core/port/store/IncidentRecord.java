@@ -31,7 +31,7 @@ public interface IncidentRecord {
         }
 
         @Override
-        public List<IncidentId> withPlan(RunId run) {
+        public List<IncidentId> openDuring(RunId run) {
             return List.of();
         }
 
@@ -54,7 +54,7 @@ public interface IncidentRecord {
     List<IncidentId> ofCluster(String cluster);
 
     /// The incidents during which this run was open, the oldest first.
-    List<IncidentId> withPlan(RunId run);
+    List<IncidentId> openDuring(RunId run);
 
     /// The incidents that are open, or whose end was recorded after this time. The oldest first.
     List<IncidentId> activeSince(Instant time);

@@ -9,7 +9,7 @@ import dev.quorate.core.delivery.VirtualDispatcher;
 import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.Outbox;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class MessageIndexTest {
     private static final String DIGEST = Samples.request().plan().digest().hex();
     private static final Duration IN_TIME = Duration.ofSeconds(2);
 
-    private final Outbox outbox = new MemoryJournal().store().outbox();
+    private final Outbox outbox = new MemoryAuditRecord().toStore().outbox();
     private final SettableClock clock = new SettableClock(Instant.EPOCH);
     private final MessageIndex messageIndex = MessageIndex.of(outbox, "chat");
 

@@ -10,7 +10,7 @@ import dev.quorate.core.delivery.Story;
 import dev.quorate.core.delivery.VirtualDispatcher;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -97,7 +97,7 @@ final class PictureSenderTest {
     }
 
     private static int readsWhenPutOff(int times) {
-        var memory = new MemoryJournal().store();
+        var memory = new MemoryAuditRecord().toStore();
         var journal = new CountingJournal(memory.journal());
         var post = new VirtualDispatcher(new Store(journal, memory.outbox(), memory.inbox()));
         var story = Story.of(post, 1);

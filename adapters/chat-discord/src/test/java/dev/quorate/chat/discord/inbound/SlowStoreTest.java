@@ -8,7 +8,7 @@ import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
-import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.util.List;
@@ -48,7 +48,10 @@ final class SlowStoreTest {
                 Set.of(FakeDiscord.GUILD));
         var commands = new DiscordChat.Commands(Listener.grammar().forms(), new Listener());
         var dependencies = new RemoteChat.Dependencies(
-                new MemoryJournal().store(), _ -> List.of(), _ -> new Url("http", "10.0.1.1", 2379), new WallClock());
+                new MemoryAuditRecord().toStore(),
+                _ -> List.of(),
+                _ -> new Url("http", "10.0.1.1", 2379),
+                new WallClock());
         try (var chat = new DiscordChat(settings, commands, dependencies)) {
             chat.start(_ -> busy.acquireUninterruptibly());
             Await.until("readiness", () -> chat.receiveFailure().isEmpty());

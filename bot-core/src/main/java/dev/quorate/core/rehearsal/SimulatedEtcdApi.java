@@ -20,72 +20,73 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The members' API, each at its own endpoint. Guarded by its cluster.
-final class SimulatedEtcd {
+final class SimulatedEtcdApi {
     private static final long CRC = 0xffff_ffffL;
     private static final Duration AT_ONCE = Duration.ofMillis(1);
 
     private static final int CHECKSUM_BYTES = 32;
 
-    private final SimulatedWorld world;
+    private final SimulationState world;
 
     private final SimulatedDatabaseFiles databases;
     private final Clock clock;
     private final SimulatedSnapshots snapshots;
 
-    SimulatedEtcd(SimulatedWorld world, SimulatedDatabaseFiles databases, Clock clock) {
+    SimulatedEtcdApi(SimulationState world, SimulatedDatabaseFiles databases, Clock clock) {
         this.databases = databases;
         this.world = world;
         this.clock = clock;
         this.snapshots = new SimulatedSnapshots(clock);
     }
 
-    EndpointView look(Url endpoint, Duration deadline) {
-        var member = world.listening(endpoint);
+    EndpointView observe(Url endpoint, Duration deadline) {
+        var member = world.memberAt(endpoint);
         var isCutOff =
-                world.at(endpoint.address()).filter(host -> host.isCutOff).isPresent();
+                world.findHost(endpoint.address()).filter(host -> host.isCutOff).isPresent();
         if (member.isEmpty() && !isCutOff) {
             return new EndpointView.Silent(
                     endpoint, evidence(endpoint, AT_ONCE), EndpointView.Silence.REFUSED, "connection refused");
         }
         if (member.filter(SimulatedMember::answersClients).isEmpty() || databases.isBlocked(endpoint.address())) {
             return new EndpointView.Silent(
-                    endpoint, evidence(endpoint, deadline), EndpointView.Silence.TIMEOUT, noAnswer(deadline));
+                    endpoint, evidence(endpoint, deadline), EndpointView.Silence.TIMEOUT, describeTimeout(deadline));
         }
         return new EndpointView.Answered(
-                endpoint, evidence(endpoint, AT_ONCE), status(member.get()), reading(member.get()));
+                endpoint, evidence(endpoint, AT_ONCE), status(member.get()), readLinearizable(member.get()));
     }
 
     /// Members of etcd 2 hash what they have now, as the real ones do.
     DataHash hash(Url endpoint, long revision, Duration deadline) {
-        var member = world.listening(endpoint);
+        var member = world.memberAt(endpoint);
         if (member.isEmpty()) {
             return new DataHash.Failed("connection refused");
         }
         if (!member.get().answersClients()) {
-            return new DataHash.Failed(noAnswer(deadline));
+            return new DataHash.Failed(describeTimeout(deadline));
         }
         var data = member.get().data;
         if (revision > data.revision) {
             return new DataHash.Behind();
         }
         var hashed = world.version.generation() == Generation.V2 ? data.revision : revision;
-        var corrupt = world.at(endpoint.address()).filter(host -> host.corrupt).isPresent();
+        var corrupt =
+                world.findHost(endpoint.address()).filter(host -> host.corrupt).isPresent();
         return new DataHash.Hashed(
                 hashed, 0, corrupt ? (hashed ^ endpoint.host().hashCode()) & CRC : hashed);
     }
 
-    Shared has(StoredChange change, Url endpoint) {
-        return world.listening(endpoint)
+    Shared hasChange(StoredChange change, Url endpoint) {
+        return world.memberAt(endpoint)
                 .filter(member -> member.leader.isPresent())
-                .map(member -> member.data.has(change))
+                .map(member -> member.data.hasChange(change))
                 .orElse(Shared.UNKNOWN);
     }
 
     /// A release that does not save promotions still lists a promoted member as a learner.
     StoredMembers members(Url endpoint, Duration deadline) {
-        var member = world.listening(endpoint);
+        var member = world.memberAt(endpoint);
         if (member.isEmpty() || !member.get().answersClients()) {
-            return new StoredMembers.Unread(noAnswer(deadline));
+            return new StoredMembers.Unread(describeTimeout(deadline));
         }
         var data = member.get().data;
         return new StoredMembers.Listed(data.members.stream()
@@ -101,25 +102,25 @@ final class SimulatedEtcd {
     /// A call that no process accepted was not made. A call to a frozen process has an unknown outcome, except for a
     /// snapshot, which is known not to have been kept.
     CallOutcome call(EtcdCall call, Url via, Duration deadline, Function<Supplier<CallOutcome>, CallOutcome> delivery) {
-        var member = world.listening(via);
+        var member = world.memberAt(via);
         if (member.isEmpty()) {
             return new CallOutcome.NotNow(via + ": connection refused; nothing was sent.");
         }
         if (!member.get().answersClients() || databases.isBlocked(via.address())) {
             return call instanceof EtcdCall.Save
-                    ? new CallOutcome.NotNow(via + ": " + noAnswer(deadline) + ". No snapshot was kept.")
-                    : new CallOutcome.Unknown(noAnswer(deadline));
+                    ? new CallOutcome.NotNow(via + ": " + describeTimeout(deadline) + ". No snapshot was kept.")
+                    : new CallOutcome.Unknown(describeTimeout(deadline));
         }
         return call instanceof EtcdCall.TryWrite
-                ? made(call, member.get(), deadline)
-                : delivery.apply(() -> made(call, member.get(), deadline));
+                ? executeCall(call, member.get(), deadline)
+                : delivery.apply(() -> executeCall(call, member.get(), deadline));
     }
 
-    private CallOutcome made(EtcdCall call, SimulatedMember via, Duration deadline) {
-        if (world.version.generation() == Generation.V2 && SimulatedCalls.isForeignToV2(call)) {
+    private CallOutcome executeCall(EtcdCall call, SimulatedMember via, Duration deadline) {
+        if (world.version.generation() == Generation.V2 && SimulatedClusterCalls.isUnsupportedInV2(call)) {
             return new CallOutcome.Refused("etcd " + world.version + " has no such call; nothing was sent.");
         }
-        var calls = new SimulatedCalls(world, via, deadline);
+        var calls = new SimulatedClusterCalls(world, via, deadline);
         return switch (call) {
             case EtcdCall.Save(var file) -> {
                 var outcome = snapshots.save(
@@ -133,11 +134,11 @@ final class SimulatedEtcd {
                 yield outcome;
             }
             case EtcdCall.MoveLeader(var to) -> calls.moveLeader(to);
-            case EtcdCall.Remove(var member) -> calls.remove(member);
-            case EtcdCall.Add(var url, var learner) -> calls.add(url, learner);
-            case EtcdCall.Update(var member, var url) -> calls.update(member, url);
+            case EtcdCall.Remove(var member) -> calls.removeMember(member);
+            case EtcdCall.Add(var url, var learner) -> calls.addMember(url, learner);
+            case EtcdCall.Update(var member, var url) -> calls.updatePeerUrl(member, url);
             case EtcdCall.DisarmAlarms _ -> calls.disarmAll();
-            case EtcdCall.DisarmCorrupt _ -> calls.disarm();
+            case EtcdCall.DisarmCorrupt _ -> calls.disarmCorrupt();
             case EtcdCall.Promote(var member) -> calls.promote(member);
             case EtcdCall.DisarmNoSpace _ -> calls.disarmNoSpace();
             case EtcdCall.Compact(var revision) -> databases.compact(via, revision);
@@ -153,7 +154,7 @@ final class SimulatedEtcd {
         return snapshots.snapshots();
     }
 
-    static String noAnswer(Duration deadline) {
+    static String describeTimeout(Duration deadline) {
         return "no answer within " + deadline.toMillis() + " ms";
     }
 
@@ -177,7 +178,7 @@ final class SimulatedEtcd {
                 data.revision);
     }
 
-    private static EndpointView.Reading reading(SimulatedMember member) {
+    private static EndpointView.Reading readLinearizable(SimulatedMember member) {
         var data = member.data;
         if (member.isLearner()) {
             return new EndpointView.NotCurrent("it is a learner");

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /// One revision, linked to all before it. It creates a key that is named after its `number`. No other change has that
 /// number, so two histories differ from their fork on, although they use the same revisions.
-final class SimulatedChange {
+final class SimulatedRevision {
     /// What a member has before the first write.
-    static final SimulatedChange NONE = new SimulatedChange(null, 1, new LogEntry(0, 0, 0));
+    static final SimulatedRevision NONE = new SimulatedRevision(null, 1, new LogEntry(0, 0, 0));
 
     final long revision;
     final LogEntry entry;
@@ -19,13 +19,13 @@ final class SimulatedChange {
     /// How many keys there are after it.
     final long keys;
 
-    private final @Nullable SimulatedChange previous;
+    private final @Nullable SimulatedRevision previous;
 
-    SimulatedChange(@Nullable SimulatedChange previous, long revision, LogEntry entry) {
+    SimulatedRevision(@Nullable SimulatedRevision previous, long revision, LogEntry entry) {
         this(previous, revision, entry, previous == null ? 0 : previous.keys + 1);
     }
 
-    private SimulatedChange(@Nullable SimulatedChange previous, long revision, LogEntry entry, long keys) {
+    private SimulatedRevision(@Nullable SimulatedRevision previous, long revision, LogEntry entry, long keys) {
         this.keys = keys;
         this.previous = previous;
         this.revision = revision;
@@ -37,30 +37,30 @@ final class SimulatedChange {
     }
 
     /// This change and all before it, the newest first.
-    Stream<SimulatedChange> history() {
+    Stream<SimulatedRevision> history() {
         return Stream.iterate(this, Objects::nonNull, change -> change.previous);
     }
 
     /// Returns the newest change of this history that is not after that revision.
-    SimulatedChange at(long wanted) {
+    SimulatedRevision atRevision(long wanted) {
         return history().filter(change -> change.revision <= wanted).findFirst().orElse(NONE);
     }
 
-    boolean includes(SimulatedChange other) {
-        return at(other.revision).number() == other.number();
+    boolean includes(SimulatedRevision other) {
+        return atRevision(other.revision).number() == other.number();
     }
 
     /// The same change, as a snapshot has it.
-    SimulatedChange withoutEntry() {
-        return new SimulatedChange(previous, revision, new LogEntry(0, 0, number()), keys);
+    SimulatedRevision withoutEntry() {
+        return new SimulatedRevision(previous, revision, new LogEntry(0, 0, number()), keys);
     }
 
     /// The same change, as one that deletes keys until so many are left.
-    SimulatedChange leaving(long left) {
-        return new SimulatedChange(previous, revision, entry, left);
+    SimulatedRevision withKeyCount(long left) {
+        return new SimulatedRevision(previous, revision, entry, left);
     }
 
-    StoredChange stored() {
+    StoredChange toStoredChange() {
         return new StoredChange(HexFormat.of().toHexDigits(number()), revision, revision);
     }
 }

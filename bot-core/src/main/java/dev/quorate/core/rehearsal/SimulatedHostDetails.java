@@ -10,16 +10,16 @@ import java.util.TreeMap;
 
 /// What a detailed observation finds on a simulated host. Its log has the lines that a real host in that state would
 /// end with.
-final class SimulatedExam {
+final class SimulatedHostDetails {
     private static final long DISK_BYTES = 1L << 30;
     private static final long MEMORY_BYTES = 4L << 30;
 
-    private SimulatedExam() {}
+    private SimulatedHostDetails() {}
 
     static HostExam of(SimulatedHost host, Instant now) {
         var disk = new HostExam.FileSystem(
                 "/", "/dev/vda1", Math.max(DISK_BYTES, host.freeBytes), host.freeBytes, 0, 0, false, List.of());
-        var exam = new HostExam(log(host, now))
+        var exam = new HostExam(journalLines(host, now))
                 .with(disk)
                 .with(new HostExam.Memory(MEMORY_BYTES, MEMORY_BYTES / 2, new TreeMap<>()));
         var state = host.frozen ? HostExam.EtcdProcess.State.STOPPED : HostExam.EtcdProcess.State.RUNNING;
@@ -29,7 +29,7 @@ final class SimulatedExam {
                 : exam;
     }
 
-    private static List<LogLine> log(SimulatedHost host, Instant now) {
+    private static List<LogLine> journalLines(SimulatedHost host, Instant now) {
         if (host.running) {
             var isWaiting = host.process.filter(member -> !member.isReady).isPresent();
             return List.of(new LogLine(
@@ -39,17 +39,17 @@ final class SimulatedExam {
                             : "ready to serve client requests"));
         }
         if (!host.wanted) {
-            return host.enabled ? List.of(systemd(now, "Stopped " + SimulatedHost.UNIT + " - etcd2.")) : List.of();
+            return host.enabled ? List.of(systemdLine(now, "Stopped " + SimulatedHost.UNIT + " - etcd2.")) : List.of();
         }
-        var log = new ArrayList<>(List.of(systemd(now, "Starting " + SimulatedHost.UNIT + " - etcd2...")));
+        var log = new ArrayList<>(List.of(systemdLine(now, "Starting " + SimulatedHost.UNIT + " - etcd2...")));
         if (!host.lastWords.isEmpty()) {
             log.add(new LogLine(now, host.lastWords));
         }
-        log.add(systemd(now, SimulatedHost.UNIT + ": Main process exited, code=exited, status=1/FAILURE"));
+        log.add(systemdLine(now, SimulatedHost.UNIT + ": Main process exited, code=exited, status=1/FAILURE"));
         return log;
     }
 
-    private static LogLine systemd(Instant at, String text) {
+    private static LogLine systemdLine(Instant at, String text) {
         return new LogLine(at, LogLine.Source.SYSTEMD, text);
     }
 }

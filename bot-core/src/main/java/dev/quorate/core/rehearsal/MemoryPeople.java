@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// People by account, from a map. A login that acts as another account is always trusted.
-public record Roster(Map<People.Account, Person> accounts) implements People {
-    public Roster {
+public record MemoryPeople(Map<People.Account, Person> accounts) implements People {
+    public MemoryPeople {
         accounts = Map.copyOf(accounts);
     }
 

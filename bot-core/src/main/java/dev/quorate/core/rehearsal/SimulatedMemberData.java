@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /// One `member` directory: whose it is, and all that this member knows of its cluster. Every entry of its log is
 /// committed and applied. Its lists are immutable, so members can share them. Guarded by its cluster.
-final class SimulatedData {
+final class SimulatedMemberData {
     final ClusterId cluster;
     final MemberId member;
     private final Instant born;
@@ -36,7 +36,7 @@ final class SimulatedData {
     long term = 1;
 
     long index;
-    SimulatedChange newest = SimulatedChange.NONE;
+    SimulatedRevision newest = SimulatedRevision.NONE;
     long revision = 1;
     long compacted;
     /// Sorted by id.
@@ -50,7 +50,7 @@ final class SimulatedData {
     /// Its patch is 0. Empty until a leader has seen all members run.
     Optional<Version> clusterVersion = Optional.empty();
 
-    SimulatedData(ClusterId cluster, MemberId member, Instant born) {
+    SimulatedMemberData(ClusterId cluster, MemberId member, Instant born) {
         this.cluster = cluster;
         this.member = member;
         this.born = born;
@@ -59,13 +59,13 @@ final class SimulatedData {
 
     /// Makes the data of one member of a new cluster, with the ids that etcd would compute. Empty if etcd would
     /// refuse.
-    static Optional<SimulatedData> found(String token, String initialCluster, String name, Instant now) {
+    static Optional<SimulatedMemberData> bootstrap(String token, String initialCluster, String name, Instant now) {
         var founders = parseFounders(initialCluster);
         return Genesis.of(token, founders)
                 .flatMap(genesis -> Optional.ofNullable(genesis.memberIds().get(name))
                         .map(own -> {
-                            var data = new SimulatedData(genesis.clusterId(), own, now);
-                            founders.forEach(founder -> data.put(new Member(
+                            var data = new SimulatedMemberData(genesis.clusterId(), own, now);
+                            founders.forEach(founder -> data.putMember(new Member(
                                     genesis.memberIds().getOrDefault(founder.name(), MemberId.NOBODY),
                                     "",
                                     founder.peerUrls(),
@@ -85,15 +85,15 @@ final class SimulatedData {
     }
 
     /// As `cp -a` does: the files keep their times, and the directory is new.
-    SimulatedData copy(Instant now) {
-        var copy = new SimulatedData(cluster, member, now);
-        copy.follow(this, now);
+    SimulatedMemberData copy(Instant now) {
+        var copy = new SimulatedMemberData(cluster, member, now);
+        copy.copyFromLeader(this, now);
         copy.written = written;
         return copy;
     }
 
     /// Takes over all that the leader has, whatever was here.
-    void follow(SimulatedData leader, Instant now) {
+    void copyFromLeader(SimulatedMemberData leader, Instant now) {
         if (index != leader.index || term != leader.term) {
             written = now;
         }
@@ -109,30 +109,30 @@ final class SimulatedData {
         clusterVersion = leader.clusterVersion;
     }
 
-    void append(int number, Instant now) {
-        newest = new SimulatedChange(newest, ++revision, new LogEntry(term, ++index, number));
+    void appendChange(int number, Instant now) {
+        newest = new SimulatedRevision(newest, ++revision, new LogEntry(term, ++index, number));
         written = now;
     }
 
     /// Raft's rule for a vote.
-    boolean isUpToDateFor(SimulatedData voter) {
+    boolean isUpToDateFor(SimulatedMemberData voter) {
         return term != voter.term ? term > voter.term : index >= voter.index;
     }
 
-    Optional<Member> find(MemberId id) {
+    Optional<Member> findMember(MemberId id) {
         return members.stream().filter(one -> one.id().equals(id)).findFirst();
     }
 
-    Optional<Member> find(Url peerUrl) {
+    Optional<Member> findMember(Url peerUrl) {
         return members.stream().filter(one -> one.hasPeerUrl(peerUrl)).findFirst();
     }
 
     boolean isVoter(MemberId id) {
-        return find(id).filter(Member::voter).isPresent();
+        return findMember(id).filter(Member::voter).isPresent();
     }
 
     /// Adds the member, or replaces the one with its id.
-    void put(Member changed) {
+    void putMember(Member changed) {
         members = Stream.concat(members.stream().filter(one -> !one.id().equals(changed.id())), Stream.of(changed))
                 .sorted()
                 .toList();
@@ -140,24 +140,24 @@ final class SimulatedData {
 
     /// Committing the log for a lone start also gives a learner its vote.
     void commitAlone() {
-        find(member).filter(Member::learner).ifPresent(own -> {
-            put(new Member(member, own.name(), own.peerUrls(), own.clientUrls(), false));
+        findMember(member).filter(Member::learner).ifPresent(own -> {
+            putMember(new Member(member, own.name(), own.peerUrls(), own.clientUrls(), false));
             index++;
         });
     }
 
-    void remove(MemberId id) {
+    void removeMember(MemberId id) {
         members = members.stream().filter(one -> !one.id().equals(id)).toList();
-        removed = plus(removed, id);
+        removed = appendDistinct(removed, id);
     }
 
-    static <T> List<T> plus(List<T> list, T element) {
+    static <T> List<T> appendDistinct(List<T> list, T element) {
         return Stream.concat(list.stream(), Stream.of(element)).distinct().toList();
     }
 
     /// After a compaction, a key that is missing may have been deleted.
-    Shared has(StoredChange change) {
-        if (newest.at(change.revision()).stored().key().equals(change.key())) {
+    Shared hasChange(StoredChange change) {
+        if (newest.atRevision(change.revision()).toStoredChange().key().equals(change.key())) {
             return Shared.YES;
         }
         return change.revision() < compacted ? Shared.UNKNOWN : Shared.NO;
@@ -172,7 +172,7 @@ final class SimulatedData {
                 .orElse(Shared.UNKNOWN);
     }
 
-    LogEnd end() {
+    LogEnd logEnd() {
         return new LogEnd(term, index, index, term, false);
     }
 
@@ -181,13 +181,13 @@ final class SimulatedData {
     }
 
     /// Returns what reading the database file would show. The log of restored data does not have the last write.
-    DatabaseEnd database() {
+    DatabaseEnd readDatabase() {
         // The data may have been written by any patch release of its minor version.
         var losesPromotions = clusterVersion
                 .filter(line -> line.sameMinor(new Version(3, 5, 0)))
                 .isPresent();
         var last = Optional.of(newest).filter(change -> change.revision > 1);
-        var file = new DatabaseEnd(revision, index, last.map(SimulatedChange::stored))
+        var file = new DatabaseEnd(revision, index, last.map(SimulatedRevision::toStoredChange))
                 .withMembers(members.stream()
                         .map(one -> new StoredMembers.One(
                                 one.id(),
@@ -198,10 +198,10 @@ final class SimulatedData {
                 .withClusterVersion(clusterVersion)
                 .logged(last.map(change -> change.entry).filter(entry -> entry.index() > 0));
         return StoredMembership.correctRoles(
-                new StoredMembership.ConfState(ids(Member::voter), ids(Member::learner)), file);
+                new StoredMembership.ConfState(memberIds(Member::voter), memberIds(Member::learner)), file);
     }
 
-    private Set<MemberId> ids(Predicate<Member> role) {
+    private Set<MemberId> memberIds(Predicate<Member> role) {
         return members.stream().filter(role).map(Member::id).collect(Collectors.toSet());
     }
 }

@@ -16,10 +16,10 @@ import java.util.function.Consumer;
 
 /// Answers membership calls at one member: as etcd 3.4 with its strict reconfiguration check does, or as
 /// etcd 2, which has no such check by default.
-record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadline) {
+record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duration deadline) {
     private static final CallOutcome UNHEALTHY = new CallOutcome.NotNow("etcdserver: unhealthy cluster");
 
-    static boolean isForeignToV2(EtcdCall call) {
+    static boolean isUnsupportedInV2(EtcdCall call) {
         return switch (call) {
             case EtcdCall.Save _,
                     EtcdCall.MoveLeader _,
@@ -40,29 +40,31 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
     }
 
     CallOutcome moveLeader(MemberId to) {
-        if (!via.leads()) {
+        if (!via.isLeader()) {
             return new CallOutcome.Refused(via.data.member + " is not the leader; only the leader moves its lead.");
         }
         if (!via.data.isVoter(to)) {
             return new CallOutcome.Refused(to + " is no voter of this cluster.");
         }
-        var successor = running(to);
+        var successor = findRunning(to);
         if (successor.isEmpty()) {
             return noAnswer();
         }
         world.raft.moveLeader(via, successor.get());
-        return proposed(new Change.MoveLeader(via.data.member, to), "lead moved to " + to);
+        return proposeChange(new Change.MoveLeader(via.data.member, to), "lead moved to " + to);
     }
 
-    CallOutcome remove(MemberId id) {
-        if (via.data.find(id).isEmpty()) {
+    CallOutcome removeMember(MemberId id) {
+        if (via.data.findMember(id).isEmpty()) {
             return new CallOutcome.Refused("member " + id + " is not in the list");
         }
-        return isStrict() && isNeeded(id) ? UNHEALTHY : proposed(new Change.RemoveMember(id), "removed " + id);
+        return isStrict() && isNeededForQuorum(id)
+                ? UNHEALTHY
+                : proposeChange(new Change.RemoveMember(id), "removed " + id);
     }
 
-    CallOutcome add(Url url, boolean learner) {
-        if (via.data.find(url).isPresent()) {
+    CallOutcome addMember(Url url, boolean learner) {
+        if (via.data.findMember(url).isPresent()) {
             return new CallOutcome.Refused("a member with the peer URL " + url + " exists");
         }
         if (learner && via.data.members.stream().anyMatch(Member::learner)) {
@@ -71,45 +73,45 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
         var quorum = world.raft.quorum(via.data);
         return isStrict() && quorum.healthy() < quorum.voters()
                 ? UNHEALTHY
-                : proposed(learner ? new Change.AddLearner(url) : new Change.AddVoter(url), "added " + url);
+                : proposeChange(learner ? new Change.AddLearner(url) : new Change.AddVoter(url), "added " + url);
     }
 
-    CallOutcome update(MemberId id, Url url) {
+    CallOutcome updatePeerUrl(MemberId id, Url url) {
         return via.data
-                .find(id)
+                .findMember(id)
                 .map(was -> new Member(id, was.name(), List.of(url), was.clientUrls(), was.learner()))
-                .map(renamed -> committed(data -> data.put(renamed), "updated " + id + " to " + url))
+                .map(renamed -> commitChange(data -> data.putMember(renamed), "updated " + id + " to " + url))
                 .orElseGet(() -> new CallOutcome.Refused("member " + id + " is not in the list"));
     }
 
     CallOutcome promote(MemberId id) {
-        var learner = via.data.find(id).filter(Member::learner);
+        var learner = via.data.findMember(id).filter(Member::learner);
         if (learner.isEmpty()) {
             return new CallOutcome.Refused("can only promote a learner member");
         }
-        return running(id).isPresent()
-                ? proposed(new Change.Promote(learner.get().peerUrls().getFirst()), "promoted " + id)
+        return findRunning(id).isPresent()
+                ? proposeChange(new Change.Promote(learner.get().peerUrls().getFirst()), "promoted " + id)
                 : new CallOutcome.NotNow("the learner is not in sync with the leader");
     }
 
-    CallOutcome disarm() {
-        return committed(without(Alarm.Kind.CORRUPT), "disarmed CORRUPT");
+    CallOutcome disarmCorrupt() {
+        return commitChange(clearAlarms(Alarm.Kind.CORRUPT), "disarmed CORRUPT");
     }
 
     CallOutcome disarmNoSpace() {
         if (via.leader.isEmpty()) {
             return noAnswer();
         }
-        world.raft.commit(via.leader.get(), without(Alarm.Kind.NOSPACE));
+        world.raft.commit(via.leader.get(), clearAlarms(Alarm.Kind.NOSPACE));
         world.acts.add("Disarm NOSPACE");
         return new CallOutcome.Done(List.of("disarmed NOSPACE"));
     }
 
     CallOutcome disarmAll() {
-        return committed(data -> data.alarms = List.of(), "disarmed all");
+        return commitChange(data -> data.alarms = List.of(), "disarmed all");
     }
 
-    private static Consumer<SimulatedData> without(Alarm.Kind kind) {
+    private static Consumer<SimulatedMemberData> clearAlarms(Alarm.Kind kind) {
         return data -> data.alarms =
                 data.alarms.stream().filter(alarm -> alarm.kind() != kind).toList();
     }
@@ -121,18 +123,18 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
         return via.leader.isPresent() ? new CallOutcome.Done(List.of("a test write succeeded")) : noAnswer();
     }
 
-    private Optional<SimulatedMember> running(MemberId id) {
+    private Optional<SimulatedMember> findRunning(MemberId id) {
         return world.raft.peersOf(via.data).stream()
                 .filter(peer -> peer.data.member.equals(id))
                 .findFirst();
     }
 
-    private CallOutcome committed(Consumer<SimulatedData> change, String words) {
+    private CallOutcome commitChange(Consumer<SimulatedMemberData> change, String words) {
         via.leader.ifPresent(leader -> world.raft.commit(leader, change));
-        return proposed(new Change.None(), words);
+        return proposeChange(new Change.None(), words);
     }
 
-    private CallOutcome proposed(Change change, String words) {
+    private CallOutcome proposeChange(Change change, String words) {
         world.acts.add(change.toString());
         var isCommitted = world.raft.propose(change, via);
         world.settle();
@@ -140,13 +142,13 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
     }
 
     private CallOutcome noAnswer() {
-        return new CallOutcome.Unknown(SimulatedEtcd.noAnswer(deadline));
+        return new CallOutcome.Unknown(SimulatedEtcdApi.describeTimeout(deadline));
     }
 
     /// Without this voter the others would be fewer than a majority.
-    private boolean isNeeded(MemberId id) {
+    private boolean isNeededForQuorum(MemberId id) {
         var quorum = world.raft.quorum(via.data);
         var left = new Quorum(quorum.voters() - 1, 0).majority();
-        return via.data.isVoter(id) && running(id).isPresent() && quorum.healthy() - 1 < left;
+        return via.data.isVoter(id) && findRunning(id).isPresent() && quorum.healthy() - 1 < left;
     }
 }

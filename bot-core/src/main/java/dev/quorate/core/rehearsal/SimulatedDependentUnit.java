@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.DependentUnits.State;
 
 /// A service with `Restart=always`, and with `Requires=` or `BindsTo=` on etcd's unit. Guarded by its cluster.
-final class SimulatedDependent {
+final class SimulatedDependentUnit {
     final boolean bound;
 
     /// It exits at each start.
@@ -12,11 +12,11 @@ final class SimulatedDependent {
 
     State state = State.RUNNING;
 
-    SimulatedDependent(boolean bound) {
+    SimulatedDependentUnit(boolean bound) {
         this.bound = bound;
     }
 
-    void etcdStops() {
+    void stopWithEtcd() {
         if (bound && state == State.RUNNING) {
             state = State.STOPPED;
         }
@@ -35,7 +35,7 @@ final class SimulatedDependent {
         state = host.masked || broken ? State.FAILED : State.RUNNING;
     }
 
-    DependentUnits.Unit facts(String name) {
+    DependentUnits.Unit toUnitFacts(String name) {
         return new DependentUnits.Unit(name, DependentUnits.Kind.DAEMON, state, true, bound, true);
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The incidents of a record in memory.
-final class MemoryIncidents implements IncidentRecord {
+final class MemoryIncidentRecord implements IncidentRecord {
     private final Map<IncidentId, Incident> incidents = new LinkedHashMap<>();
 
     @Override
@@ -36,26 +36,28 @@ final class MemoryIncidents implements IncidentRecord {
 
     @Override
     public List<IncidentId> all() {
-        return matching(_ -> true).reversed();
+        return findMatching(_ -> true).reversed();
     }
 
     @Override
     public List<IncidentId> ofCluster(String cluster) {
-        return matching(incident -> incident.opened().cluster().equals(cluster)).reversed();
+        return findMatching(incident -> incident.opened().cluster().equals(cluster))
+                .reversed();
     }
 
     @Override
-    public List<IncidentId> withPlan(RunId run) {
-        return matching(incident ->
+    public List<IncidentId> openDuring(RunId run) {
+        return findMatching(incident ->
                 incident.plans().stream().anyMatch(plan -> plan.run().equals(run)));
     }
 
     @Override
     public List<IncidentId> activeSince(Instant time) {
-        return matching(incident -> incident.isOpen() || incident.lastEventAt().isAfter(time));
+        return findMatching(
+                incident -> incident.isOpen() || incident.lastEventAt().isAfter(time));
     }
 
-    private synchronized List<IncidentId> matching(Predicate<Incident> wanted) {
+    private synchronized List<IncidentId> findMatching(Predicate<Incident> wanted) {
         return incidents.values().stream().filter(wanted).map(Incident::id).toList();
     }
 }

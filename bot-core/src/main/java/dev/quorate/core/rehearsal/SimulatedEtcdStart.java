@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /// One start of etcd. Existing data alone decides who the member is; without data, the bootstrap settings do.
-record SimulatedStart(SimulatedWorld world, SimulatedHost host, Map<String, String> settings, Instant now) {
+record SimulatedEtcdStart(SimulationState world, SimulatedHost host, Map<String, String> settings, Instant now) {
 
     void run() {
-        host.says("Starting " + SimulatedHost.UNIT + " - etcd2...");
+        host.writeJournal("Starting " + SimulatedHost.UNIT + " - etcd2...");
         host.runs = host.installed;
         if (host.cannotStart() || (host.data.isPresent() && host.startsAsProxy())) {
-            host.exit("");
+            host.exitWithError("");
         } else if (host.startsAsProxy()) {
-            host.becomesProxy();
-            host.says("proxy: this proxy supports v2 API only!");
+            host.becomeProxy();
+            host.writeJournal("proxy: this proxy supports v2 API only!");
         } else if (host.data.isPresent()) {
             restart(host.data.get());
         } else if (settings.containsKey("ETCD_DISCOVERY") || !settings.containsKey("ETCD_INITIAL_CLUSTER")) {
-            host.exit("discovery failed: member has previously registered with discovery service");
+            host.exitWithError("discovery failed: member has previously registered with discovery service");
         } else if ("existing".equals(settings.get("ETCD_INITIAL_CLUSTER_STATE"))) {
             join();
         } else {
@@ -29,67 +29,69 @@ record SimulatedStart(SimulatedWorld world, SimulatedHost host, Map<String, Stri
         }
     }
 
-    private void restart(SimulatedData data) {
+    private void restart(SimulatedMemberData data) {
         var error = host.downgradeError(data);
         if (error.isPresent()) {
-            host.exit(error.get());
+            host.exitWithError(error.get());
             return;
         }
         if (settings.containsKey("ETCD_FORCE_NEW_CLUSTER")) {
             data.members.stream()
                     .map(Member::id)
                     .filter(id -> !id.equals(data.member))
-                    .forEach(data::remove);
+                    .forEach(data::removeMember);
         }
-        host.run(data);
+        host.runEtcd(data);
     }
 
     /// Takes the id that the cluster lists for this peer URL, even that of a member that has had data before.
     private void join() {
         var listed = founders().stream().map(Genesis.Founder::peerUrls).toList();
-        var peer = askPeers();
-        var own = peer.flatMap(data -> data.find(host.peerUrl()));
+        var peer = fetchPeerData();
+        var own = peer.flatMap(data -> data.findMember(host.peerUrl()));
         if (peer.isEmpty()) {
-            host.exit("cannot fetch cluster info from peer urls");
+            host.exitWithError("cannot fetch cluster info from peer urls");
         } else if (own.isEmpty() || peer.get().members.size() != listed.size()) {
-            host.exit("error validating peerURLs: member count is unequal");
+            host.exitWithError("error validating peerURLs: member count is unequal");
         } else if (!peer.get().members.stream().map(Member::peerUrls).allMatch(listed::contains)) {
-            host.exit("error validating peerURLs: no match found for existing member");
+            host.exitWithError("error validating peerURLs: no match found for existing member");
         } else if (host.downgradeError(peer.get()).isPresent()) {
-            host.exit("incompatible with current running cluster");
+            host.exitWithError("incompatible with current running cluster");
         } else {
-            var data = new SimulatedData(peer.get().cluster, own.get().id(), now);
+            var data = new SimulatedMemberData(peer.get().cluster, own.get().id(), now);
             data.members = peer.get().members;
-            host.run(data);
+            host.runEtcd(data);
         }
     }
 
     /// With a static list, only a peer that remembers this member keeps it from starting empty under its first id.
     private void bootstrap() {
-        var known = askPeers().flatMap(peer -> peer.find(host.peerUrl())).filter(Member::started);
+        var known =
+                fetchPeerData().flatMap(peer -> peer.findMember(host.peerUrl())).filter(Member::started);
         if (known.isPresent()) {
-            host.exit("member " + known.get().id() + " has already been bootstrapped");
+            host.exitWithError("member " + known.get().id() + " has already been bootstrapped");
             return;
         }
-        SimulatedData.found(
+        SimulatedMemberData.bootstrap(
                         settings.getOrDefault("ETCD_INITIAL_CLUSTER_TOKEN", "etcd-cluster"),
                         settings.getOrDefault("ETCD_INITIAL_CLUSTER", ""),
                         settings.getOrDefault("ETCD_NAME", "default"),
                         now)
-                .ifPresentOrElse(host::run, () -> host.exit("couldn't find local name in the initial cluster"));
+                .ifPresentOrElse(
+                        host::runEtcd, () -> host.exitWithError("couldn't find local name in the initial cluster"));
     }
 
     /// Returns the data of the first peer of the initial cluster that answers.
-    private Optional<SimulatedData> askPeers() {
+    private Optional<SimulatedMemberData> fetchPeerData() {
         return founders().stream()
-                .flatMap(founder -> world.at(founder.peerUrls().getFirst().address()).stream())
-                .filter(peer -> peer.answers() && !host.isCutOff)
+                .flatMap(founder -> world.findHost(founder.peerUrls().getFirst().address()).stream())
+                .filter(peer -> peer.isAnswering() && !host.isCutOff)
                 .flatMap(peer -> peer.process.stream())
                 .map(peer -> peer.data)
                 .findFirst();
     }
 
     private List<Genesis.Founder> founders() {
-        return SimulatedData.parseFounders(settings.getOrDefault("ETCD_INITIAL_CLUSTER", ""));
+        return SimulatedMemberData.parseFounders(settings.getOrDefault("ETCD_INITIAL_CLUSTER", ""));
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /// The state of the simulation: the hosts, and the members that run on them. It settles as time passes. Guarded by its
 /// cluster.
-final class SimulatedWorld {
+final class SimulationState {
     static final ClusterId FIRST_ID = new ClusterId(0x181c969f82c4656L);
     private static final long FIRST_REVISION = 41;
     /// How far the index of the first log is ahead of its revision.
@@ -30,9 +30,9 @@ final class SimulatedWorld {
     /// Every changing action that took effect, in order.
     final List<String> acts = new ArrayList<>();
     /// The content of the saved snapshots, by checksum.
-    final Map<String, SimulatedData> saved = new HashMap<>();
+    final Map<String, SimulatedMemberData> saved = new HashMap<>();
     /// The data of the last member that led. Whoever asks about "the cluster" means this one.
-    SimulatedData agreed;
+    SimulatedMemberData agreed;
 
     /// Is told of each process that has started, before it meets a leader.
     Consumer<SimulatedMember> onStart = _ -> {};
@@ -43,7 +43,7 @@ final class SimulatedWorld {
     private final Clock clock;
     private final int members;
 
-    SimulatedWorld(List<SimulatedHost.Kind> kinds, Version version, Clock clock) {
+    SimulationState(List<SimulatedHost.Kind> kinds, Version version, Clock clock) {
         this.version = version;
         this.clock = clock;
         hosts = IntStream.rangeClosed(1, kinds.size())
@@ -51,23 +51,23 @@ final class SimulatedWorld {
                 .toList();
         raft = new SimulatedRaft(hosts, clock);
         members = Collections.frequency(kinds, SimulatedHost.Kind.MEMBER);
-        var first = new SimulatedData(FIRST_ID, MemberId.NOBODY, clock.now());
+        var first = new SimulatedMemberData(FIRST_ID, MemberId.NOBODY, clock.now());
         first.term = 2;
         first.index = AHEAD + 1;
         while (first.revision < FIRST_REVISION) {
-            first.append(raft.nextNumber(), clock.now());
+            first.appendChange(raft.nextChangeNumber(), clock.now());
         }
-        hosts.subList(0, members).forEach(host -> first.put(raft.newMember(host.peerUrl(), false)));
-        hosts.subList(0, members).forEach(host -> host.run(copyFor(host, first)));
+        hosts.subList(0, members).forEach(host -> first.putMember(raft.newMember(host.peerUrl(), false)));
+        hosts.subList(0, members).forEach(host -> host.runEtcd(copyFor(host, first)));
         agreed = first;
         settle();
     }
 
     /// Returns the data of the member on this host, as a follower of `first`.
-    SimulatedData copyFor(SimulatedHost host, SimulatedData first) {
-        var data = new SimulatedData(
-                FIRST_ID, first.find(host.peerUrl()).orElseThrow().id(), clock.now());
-        data.follow(first, clock.now());
+    SimulatedMemberData copyFor(SimulatedHost host, SimulatedMemberData first) {
+        var data = new SimulatedMemberData(
+                FIRST_ID, first.findMember(host.peerUrl()).orElseThrow().id(), clock.now());
+        data.copyFromLeader(first, clock.now());
         return data;
     }
 
@@ -75,7 +75,7 @@ final class SimulatedWorld {
         return hosts.subList(0, members).stream().map(SimulatedHost::clientUrl).toList();
     }
 
-    List<Address> moreHosts() {
+    List<Address> nonMemberHosts() {
         return hosts.subList(members, hosts.size()).stream()
                 .map(host -> host.address)
                 .toList();
@@ -85,13 +85,13 @@ final class SimulatedWorld {
         return hosts.get(number - 1);
     }
 
-    Optional<SimulatedHost> at(Address address) {
+    Optional<SimulatedHost> findHost(Address address) {
         return hosts.stream().filter(host -> host.address.equals(address)).findFirst();
     }
 
     /// Returns the member whose process listens at this endpoint, even if it is frozen.
-    Optional<SimulatedMember> listening(Url endpoint) {
-        return at(endpoint.address()).flatMap(host -> host.process);
+    Optional<SimulatedMember> memberAt(Url endpoint) {
+        return findHost(endpoint.address()).flatMap(host -> host.process);
     }
 
     Optional<SimulatedMember> leader() {
@@ -102,13 +102,13 @@ final class SimulatedWorld {
 
     /// Call it after each change. The members elect a leader and apply pending changes, and wanted units start.
     void settle() {
-        raft.settle();
-        remember();
+        raft.electAndReplicate();
+        recordState();
         restartFailedUnits();
     }
 
     void restartFailedUnits() {
-        var due = hosts.stream().filter(SimulatedHost::isDue).toList();
+        var due = hosts.stream().filter(SimulatedHost::isAboutToStart).toList();
         if (due.isEmpty()) {
             return;
         }
@@ -116,16 +116,16 @@ final class SimulatedWorld {
         due.stream().filter(host -> host.data.isPresent()).forEach(this::start);
         due.stream().filter(host -> host.data.isEmpty()).forEach(this::start);
         if (due.stream().anyMatch(host -> host.running)) {
-            raft.settle();
+            raft.electAndReplicate();
         }
         due.stream().filter(host -> host.process.isPresent()).forEach(host -> {
-            host.says("ready to serve client requests");
-            host.says("Started " + SimulatedHost.UNIT + " - etcd2.");
+            host.writeJournal("ready to serve client requests");
+            host.writeJournal("Started " + SimulatedHost.UNIT + " - etcd2.");
         });
-        remember();
+        recordState();
     }
 
-    private void remember() {
+    private void recordState() {
         agreed = leader().or(() -> raft.leaders().stream().findFirst())
                 .map(leader -> leader.data)
                 .orElse(agreed);
@@ -133,7 +133,7 @@ final class SimulatedWorld {
     }
 
     void start(SimulatedHost host) {
-        new SimulatedStart(this, host, host.environment(), clock.now()).run();
+        new SimulatedEtcdStart(this, host, host.environment(), clock.now()).run();
         host.process.ifPresent(onStart);
     }
 }

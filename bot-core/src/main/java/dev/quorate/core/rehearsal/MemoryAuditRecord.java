@@ -16,16 +16,16 @@ import java.util.List;
 import java.util.Map;
 
 /// An in-memory record with the same guarantees as the real one, except durability.
-public final class MemoryJournal implements AuditRecord {
+public final class MemoryAuditRecord implements AuditRecord {
     private final Map<RunId, List<Entry>> runs = new LinkedHashMap<>();
 
     private final MemoryOutbox outbox = new MemoryOutbox();
     private final MemoryInbox inbox = new MemoryInbox();
     private final MemorySightings sightings = new MemorySightings();
-    private final MemoryIncidents incidents = new MemoryIncidents();
+    private final MemoryIncidentRecord incidents = new MemoryIncidentRecord();
 
     /// Returns a store with an outbox and an inbox of its own.
-    public Store store() {
+    public Store toStore() {
         return new Store(this, outbox, inbox, Disk.ENDLESS, HostOutputSpool.NONE, sightings, incidents);
     }
 

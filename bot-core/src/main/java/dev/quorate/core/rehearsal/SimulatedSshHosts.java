@@ -21,38 +21,42 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The hosts as one sees them over SSH. Guarded by its cluster.
-final class SimulatedHosts {
+final class SimulatedSshHosts {
     private static final Probe.Result MET = new Probe.Result.Met();
     private static final Duration AT_ONCE = Duration.ofMillis(1);
 
-    private final SimulatedWorld world;
+    private final SimulationState world;
     private final Clock clock;
 
-    SimulatedHosts(SimulatedWorld world, Clock clock) {
+    SimulatedSshHosts(SimulationState world, Clock clock) {
         this.world = world;
         this.clock = clock;
     }
 
-    HostView look(Address address, Optional<HostFocus> focus) {
+    HostView observe(Address address, Optional<HostFocus> focus) {
         var evidence = new Evidence(clock.now(), "ssh " + address, AT_ONCE);
-        return reached(address)
+        return findReachable(address)
                 .<HostView>map(host -> new HostView.Reached(address, evidence, host.facts(focus.isPresent())))
                 .orElseGet(() -> new HostView.Unreached(
-                        address, evidence, HostView.Obstacle.UNREACHABLE, noRoute(address), "Bring the host up."));
+                        address,
+                        evidence,
+                        HostView.Obstacle.UNREACHABLE,
+                        describeNoRoute(address),
+                        "Bring the host up."));
     }
 
-    Optional<HostExam> examine(Address address) {
-        return reached(address).map(host -> SimulatedExam.of(host, clock.now()));
+    Optional<HostExam> readDetails(Address address) {
+        return findReachable(address).map(host -> SimulatedHostDetails.of(host, clock.now()));
     }
 
     CallOutcome act(Action.OnHost action, Function<Supplier<CallOutcome>, CallOutcome> delivery) {
-        return reached(action.host())
-                .map(host -> delivery.apply(() -> done(host, action)))
-                .orElseGet(() ->
-                        new CallOutcome.Refused(noRoute(action.host()) + "; nothing was sent. Bring the host up."));
+        return findReachable(action.host())
+                .map(host -> delivery.apply(() -> applyAction(host, action)))
+                .orElseGet(() -> new CallOutcome.Refused(
+                        describeNoRoute(action.host()) + "; nothing was sent. Bring the host up."));
     }
 
-    private CallOutcome done(SimulatedHost host, Action.OnHost action) {
+    private CallOutcome applyAction(SimulatedHost host, Action.OnHost action) {
         var outcome = new SimulatedSystemd(world, clock.now()).act(host, action);
         if (outcome instanceof CallOutcome.Done) {
             world.acts.add(action.getClass().getSimpleName() + " " + action.host());
@@ -62,9 +66,9 @@ final class SimulatedHosts {
     }
 
     Probe.Result probe(Probe probe) {
-        return reached(probe.host())
+        return findReachable(probe.host())
                 .map(host -> probe(probe, host))
-                .orElseGet(() -> new Probe.Result.Unreached(noRoute(probe.host())));
+                .orElseGet(() -> new Probe.Result.Unreached(describeNoRoute(probe.host())));
     }
 
     /// Files, users and tools of a simulated host are always in order.
@@ -74,7 +78,7 @@ final class SimulatedHosts {
                 host.freeBytes >= bytes ? MET : new Probe.Result.Unmet("the disk of " + path + " is too full");
             case Probe.Listener _ -> host.running ? MET : new Probe.Result.Unmet("nothing listens");
             case Probe.Connection(_, var to) ->
-                world.at(to.address())
+                world.findHost(to.address())
                         .filter(peer -> !peer.isCutOff)
                         .map(peer -> peer.running ? MET : new Probe.Result.Reset())
                         .orElseGet(() -> new Probe.Result.Unmet("No route to host"));
@@ -99,31 +103,32 @@ final class SimulatedHosts {
     }
 
     WalResult readLog(Address address, Function<SimulatedHost, WalResult> reader) {
-        return reached(address)
+        return findReachable(address)
                 .map(reader)
-                .orElseGet(() -> new WalResult.NotRead(noRoute(address) + ". Bring the host up."));
+                .orElseGet(() -> new WalResult.NotRead(describeNoRoute(address) + ". Bring the host up."));
     }
 
     Shared hasLogged(Address address, LogEntry entry) {
-        return reached(address)
+        return findReachable(address)
                 .flatMap(SimulatedHost::visibleData)
                 .map(data -> data.hasLogged(entry))
                 .orElse(Shared.UNKNOWN);
     }
 
     Optional<DatabaseEnd> readSetAside(Address address, String directory) {
-        return reached(address).flatMap(host -> host.dataIn(directory)).map(SimulatedData::database);
+        return findReachable(address).flatMap(host -> host.dataIn(directory)).map(SimulatedMemberData::readDatabase);
     }
 
     /// An unreachable host sends no lines.
-    HostReader.JournalTail follow(Address address, String unit, Consumer<String> line) {
-        var host = reached(address).filter(_ -> unit.equals(SimulatedHost.UNIT));
+    HostReader.JournalTail followJournal(Address address, String unit, Consumer<String> line) {
+        var host = findReachable(address).filter(_ -> unit.equals(SimulatedHost.UNIT));
         host.ifPresent(found -> found.readers.add(line));
-        return new Reading(host, line);
+        return new JournalSubscription(host, line);
     }
 
     /// Delivers each line as soon as it is logged.
-    private record Reading(Optional<SimulatedHost> host, Consumer<String> line) implements HostReader.JournalTail {
+    private record JournalSubscription(Optional<SimulatedHost> host, Consumer<String> line)
+            implements HostReader.JournalTail {
         @Override
         public boolean catchUp() {
             return true;
@@ -135,11 +140,11 @@ final class SimulatedHosts {
         }
     }
 
-    private Optional<SimulatedHost> reached(Address address) {
-        return world.at(address).filter(host -> host.reachable && !host.isCutOff);
+    private Optional<SimulatedHost> findReachable(Address address) {
+        return world.findHost(address).filter(host -> host.reachable && !host.isCutOff);
     }
 
-    private static String noRoute(Address address) {
+    private static String describeNoRoute(Address address) {
         return "SSH to " + address + " found no route";
     }
 }
