@@ -12,7 +12,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -60,7 +60,7 @@ public abstract class JournalContract {
     @Test
     void every_event_comes_back_as_it_was_written_also_after_reopening() {
         var auditRecord = journal();
-        var written = new ArrayList<Entry>();
+        var written = new ArrayList<RunEntry>();
         written.add(append(auditRecord, FIRST, 0, samples.proposed()));
         for (var event : samples.followers()) {
             written.add(append(auditRecord, FIRST, written.size(), event));
@@ -94,9 +94,9 @@ public abstract class JournalContract {
     void an_append_tells_where_the_event_is() {
         var auditRecord = journal();
         var proposed = samples.proposed();
-        assertThat(auditRecord.append(FIRST, 0, START, proposed)).isEqualTo(new Entry(FIRST, 1, START, proposed));
+        assertThat(auditRecord.append(FIRST, 0, START, proposed)).isEqualTo(new RunEntry(FIRST, 1, START, proposed));
         var stop = new RunEvent.StopAsked("grace");
-        assertThat(auditRecord.append(FIRST, 1, START, stop)).isEqualTo(new Entry(FIRST, 2, START, stop));
+        assertThat(auditRecord.append(FIRST, 1, START, stop)).isEqualTo(new RunEntry(FIRST, 2, START, stop));
     }
 
     @Test
@@ -195,7 +195,7 @@ public abstract class JournalContract {
         var auditRecord = begun(FIRST);
         var other = samples.proposed();
         append(auditRecord, SECOND, 0, other);
-        assertThat(auditRecord.entries(SECOND)).extracting(Entry::event).containsExactly(other);
+        assertThat(auditRecord.entries(SECOND)).extracting(RunEntry::event).containsExactly(other);
         assertThat(auditRecord.entries(FIRST)).hasSize(1);
     }
 
@@ -213,7 +213,7 @@ public abstract class JournalContract {
         return auditRecord;
     }
 
-    private static Entry append(AuditRecord auditRecord, RunId run, long after, RunEvent event) {
+    private static RunEntry append(AuditRecord auditRecord, RunId run, long after, RunEvent event) {
         return auditRecord.append(run, after, START.plusNanos(after), event);
     }
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.redaction.LineRedactor;
 import dev.quorate.core.redaction.Redactor;
-import dev.quorate.core.run.GapMarker;
+import dev.quorate.core.run.OutputGapMarker;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -85,14 +85,14 @@ final class JournalLines {
         if (ContainerLog.isOne(line)) {
             file.take(line, Instant.EPOCH.plus(from, ChronoUnit.MICROS))
                     .map(redaction::redactNext)
-                    .map(GapMarker::ofHost)
+                    .map(OutputGapMarker::escapeHostLine)
                     .ifPresent(sink);
             return;
         }
         try {
             entry(JSON.readTree(line));
         } catch (JsonProcessingException e) {
-            sink.accept(GapMarker.of("an entry of the journal that cannot be read"));
+            sink.accept(OutputGapMarker.of("an entry of the journal that cannot be read"));
         }
     }
 
@@ -111,15 +111,15 @@ final class JournalLines {
             if (isThere) {
                 return;
             }
-            sink.accept(GapMarker.of(Cursor.between(lost, reached)));
+            sink.accept(OutputGapMarker.of(Cursor.between(lost, reached)));
         }
         if (isSuppression(entry)) {
-            sink.accept(GapMarker.of(entry.path(DROPPED).asText() + SUPPRESSED));
+            sink.accept(OutputGapMarker.of(entry.path(DROPPED).asText() + SUPPRESSED));
         } else {
             message(entry.path("MESSAGE"))
                     .lines()
                     .map(redaction::redactNext)
-                    .map(GapMarker::ofHost)
+                    .map(OutputGapMarker::escapeHostLine)
                     .forEach(sink);
         }
         if (ScriptArguments.isCursor(reached)) {

@@ -3,7 +3,7 @@ package dev.quorate.journal;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -51,7 +51,7 @@ public record Backup(Path file) {
     }
 
     /// Writes the backup while bots go on writing, and returns where it ends. Writes all of it or nothing.
-    public Checkpoint write(SqlJournal journal, Optional<String> secret, Instant now) {
+    public AuditCheckpoint write(SqlJournal journal, Optional<String> secret, Instant now) {
         for (var taken : List.of(file, key())) {
             if (Files.exists(taken, LinkOption.NOFOLLOW_LINKS)) {
                 throw new StoreException(taken + " exists, and I overwrite nothing. Name a new file.");

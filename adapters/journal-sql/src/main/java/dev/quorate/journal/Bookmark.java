@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.URLEncoder;
@@ -24,7 +24,7 @@ public final class Bookmark {
     private static final int LINE = 64;
 
     private final Path file;
-    private Optional<Checkpoint> kept = Optional.empty();
+    private Optional<AuditCheckpoint> kept = Optional.empty();
     private boolean failed;
 
     private Bookmark(Path file) {
@@ -38,9 +38,9 @@ public final class Bookmark {
     }
 
     /// Returns what the file says, whichever process wrote it.
-    public Optional<Checkpoint> read() {
+    public Optional<AuditCheckpoint> read() {
         try (var in = Files.newInputStream(file)) {
-            return Checkpoint.of(new String(in.readNBytes(LINE), StandardCharsets.US_ASCII).strip());
+            return AuditCheckpoint.parse(new String(in.readNBytes(LINE), StandardCharsets.US_ASCII).strip());
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -56,17 +56,17 @@ public final class Bookmark {
     }
 
     /// Returns the furthest checkpoint that this process has set.
-    public synchronized Optional<Checkpoint> kept() {
+    public synchronized Optional<AuditCheckpoint> kept() {
         return kept;
     }
 
-    synchronized void keep(Checkpoint end) {
+    synchronized void keep(AuditCheckpoint end) {
         if (kept.filter(before -> before.position() >= end.position()).isPresent()) {
             return;
         }
-        kept = Optional.of(new Checkpoint(end.position(), end.head()));
+        kept = Optional.of(new AuditCheckpoint(end.position(), end.head()));
         try {
-            write(kept.get().text());
+            write(kept.get().toShortText());
         } catch (IOException e) {
             if (!failed) {
                 LOG.warn("{} cannot be written, so an older copy of the store may go unnoticed", file, e);

@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 
 /// An event as read during a scan of the whole record, with only the fields needed to verify its hash.
 ///
@@ -13,12 +13,12 @@ record ChainLink(long position, String head, String text, long lastDelivery, Str
         return signatures.same(mac, Seal.signature(signatures, position, head, lastDelivery));
     }
 
-    boolean follows(Checkpoint before) {
+    boolean follows(AuditCheckpoint before) {
         return position == before.position() + 1
                 && head.equals(Fingerprint.sha256(position + "\n" + before.head() + "\n" + text));
     }
 
-    Checkpoint checkpoint() {
-        return new Checkpoint(position, head);
+    AuditCheckpoint checkpoint() {
+        return new AuditCheckpoint(position, head);
     }
 }

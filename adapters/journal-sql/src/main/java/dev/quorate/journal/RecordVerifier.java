@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -10,9 +10,9 @@ import java.util.concurrent.Future;
 
 /// Verifies the whole record once, page by page. Reading and hashing each take half the time, so the next page is read
 /// while the current one is hashed. Speed matters, because everybody waits for this at the bot's start.
-record RecordVerifier(SealTable seals, Signatures signatures, Optional<Checkpoint> witness) {
+record RecordVerifier(SealTable seals, Signatures signatures, Optional<AuditCheckpoint> witness) {
     Verification run() {
-        var end = Checkpoint.EMPTY;
+        var end = AuditCheckpoint.EMPTY;
         try (var ahead = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var page = seals.after(0); !page.isEmpty(); ) {
                 var last = page.getLast().checkpoint();
@@ -51,7 +51,7 @@ record RecordVerifier(SealTable seals, Signatures signatures, Optional<Checkpoin
         }
     }
 
-    private Optional<String> broken(Checkpoint end, List<ChainLink> page) {
+    private Optional<String> broken(AuditCheckpoint end, List<ChainLink> page) {
         var before = end;
         for (var link : page) {
             if (isAnother(link.checkpoint())) {
@@ -76,7 +76,7 @@ record RecordVerifier(SealTable seals, Signatures signatures, Optional<Checkpoin
                 : "Position " + expected + " is missing: the next is " + event.where() + ".";
     }
 
-    private boolean isAnother(Checkpoint there) {
+    private boolean isAnother(AuditCheckpoint there) {
         return witness.filter(kept -> kept.position() == there.position())
                 .filter(kept -> !there.head().startsWith(kept.head()))
                 .isPresent();

@@ -35,7 +35,8 @@ public record RunHeading(RunId run, String at, String cluster, Place place, Stri
         // An end that is damaged, or of a newer version, is left to whoever reads the events.
         var state = field(closing, "state")
                 .filter(_ -> closed && closing.contains("\"closed\""))
-                .filter(word -> Stream.of(RunState.values()).map(RunState::word).anyMatch(word::equals));
+                .filter(word ->
+                        Stream.of(RunState.values()).map(RunState::label).anyMatch(word::equals));
         return new RunHeading(
                 new RunId(text(row, "id")),
                 text(row, "at"),

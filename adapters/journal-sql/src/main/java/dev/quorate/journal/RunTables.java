@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -41,7 +41,7 @@ final class RunTables {
     }
 
     /// Writes the event and its outbox entries atomically.
-    Entry append(Entry entry, AuditRecord.NoticeFactory about) {
+    RunEntry append(RunEntry entry, AuditRecord.NoticeFactory about) {
         var body = codec.write(entry.run(), entry.sequence(), entry.event());
         database.useTransaction(transaction -> {
             refuseUnlessNext(transaction, entry.run(), entry.sequence());
@@ -85,7 +85,7 @@ final class RunTables {
         }
     }
 
-    private static StoreException refused(Entry entry, String why) {
+    private static StoreException refused(RunEntry entry, String why) {
         return new StoreException(EventCodec.where(entry.run(), entry.sequence()) + " cannot be `"
                 + CoreShapes.kind(entry.event().getClass()) + "`: " + why);
     }
@@ -104,7 +104,8 @@ final class RunTables {
                 .execute();
     }
 
-    Checkpoint insertSealed(Handle transaction, RunId run, long sequence, Instant at, Class<?> event, String body) {
+    AuditCheckpoint insertSealed(
+            Handle transaction, RunId run, long sequence, Instant at, Class<?> event, String body) {
         var kind = CoreShapes.kind(event);
         transaction.execute(
                 "insert into run_event (run_id, sequence, at, kind, body) values (?, ?, ?, ?, ?)",
@@ -116,9 +117,9 @@ final class RunTables {
         return seals.seal(transaction, run.value(), sequence, at.toString(), kind, body, lastDelivery.getAsLong());
     }
 
-    List<Entry> entries(RunId run) {
+    List<RunEntry> entries(RunId run) {
         var rows = stored(run);
-        var entries = new ArrayList<Entry>();
+        var entries = new ArrayList<RunEntry>();
         for (var row : rows) {
             entries.add(row.entry(entries.size() + 1, codec));
         }

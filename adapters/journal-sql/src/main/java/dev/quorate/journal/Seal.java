@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
@@ -9,7 +9,7 @@ import java.sql.SQLException;
 /// - `lastDelivery`: the number of the latest delivery started by then
 record Seal(long position, String run, long sequence, String head, long lastDelivery, String mac) {
     /// The seal before the first event.
-    static final Seal NONE = new Seal(Checkpoint.EMPTY.position(), "", 0, Checkpoint.EMPTY.head(), 0, "");
+    static final Seal NONE = new Seal(AuditCheckpoint.EMPTY.position(), "", 0, AuditCheckpoint.EMPTY.head(), 0, "");
 
     static Seal of(ResultSet row) throws SQLException {
         return new Seal(

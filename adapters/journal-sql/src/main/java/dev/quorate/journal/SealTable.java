@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ record SealTable(Jdbi database, Signatures signatures) {
     /// that would vouch for it.
     ///
     /// - `lastDelivery`: the number of the latest started delivery
-    Checkpoint seal(
+    AuditCheckpoint seal(
             Handle transaction, String run, long sequence, String at, String kind, String body, long lastDelivery) {
         var last = last(transaction);
         if (!last.isSigned(signatures)) {
@@ -40,24 +40,24 @@ record SealTable(Jdbi database, Signatures signatures) {
                 head,
                 latest,
                 Seal.signature(signatures, position, head, latest));
-        return new Checkpoint(position, head);
+        return new AuditCheckpoint(position, head);
     }
 
     /// Adds the hash of this run alone to the checkpoint at which its last event was sealed.
-    static Checkpoint ended(Handle transaction, String run, Checkpoint sealed) {
+    static AuditCheckpoint ended(Handle transaction, String run, AuditCheckpoint sealed) {
         var ofRun = transaction
                 .select("select head from seal where run_id = ? order by position", run)
                 .mapTo(String.class)
                 .reduce("", SealedEvent::ofRun);
-        return new Checkpoint(sealed.position(), sealed.head(), ofRun);
+        return new AuditCheckpoint(sealed.position(), sealed.head(), ofRun);
     }
 
-    Checkpoint end() {
+    AuditCheckpoint end() {
         var last = database.withHandle(SealTable::last);
-        return new Checkpoint(last.position(), last.head());
+        return new AuditCheckpoint(last.position(), last.head());
     }
 
-    static boolean has(Handle handle, Checkpoint event) {
+    static boolean has(Handle handle, AuditCheckpoint event) {
         return event.position() == 0
                 || handle.select("select head from seal where position = ?", event.position())
                         .mapTo(String.class)

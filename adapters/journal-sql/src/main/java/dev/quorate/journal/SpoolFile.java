@@ -65,7 +65,7 @@ final class SpoolFile implements HostOutputSpool.OutputFile {
     @Override
     public synchronized Slice cutSlice() {
         flush();
-        var kept = isBroken ? new Slice(name, slice.begin(), slice.begin(), 0, slice.received(), "") : slice;
+        var kept = isBroken ? new Slice(name, slice.begin(), slice.begin(), 0, slice.receivedLines(), "") : slice;
         var cut = new Slice(name, kept.begin(), kept.end(), kept.lines(), kept.left(), Sha256.toHex(digest));
         slice = new Slice(name, cut.end(), cut.end(), 0, 0, "");
         return cut;

@@ -7,8 +7,8 @@ import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.nio.file.Path;
@@ -79,9 +79,9 @@ public abstract sealed class SqlJournal implements AuditRecord, AutoCloseable
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory notices) {
-        var sealed = new AtomicReference<>(Checkpoint.EMPTY);
-        var entry = write(() -> runs.append(new Entry(run, after + 1, at, event), end -> {
+    public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory notices) {
+        var sealed = new AtomicReference<>(AuditCheckpoint.EMPTY);
+        var entry = write(() -> runs.append(new RunEntry(run, after + 1, at, event), end -> {
             sealed.set(end);
             return notices.createFor(end);
         }));
@@ -90,7 +90,7 @@ public abstract sealed class SqlJournal implements AuditRecord, AutoCloseable
     }
 
     @Override
-    public List<Entry> entries(RunId run) {
+    public List<RunEntry> entries(RunId run) {
         return query(() -> runs.entries(run));
     }
 
@@ -149,22 +149,22 @@ public abstract sealed class SqlJournal implements AuditRecord, AutoCloseable
         mark.keep(end());
     }
 
-    void advanceBookmark(Checkpoint end) {
+    void advanceBookmark(AuditCheckpoint end) {
         bookmark.ifPresent(mark -> mark.keep(end));
     }
 
     /// Returns the last event that this bot knows it has written.
-    Optional<Checkpoint> bookmarked() {
+    Optional<AuditCheckpoint> bookmarked() {
         return bookmark.flatMap(Bookmark::kept);
     }
 
     /// Returns the position and the head of the last event.
-    public Checkpoint end() {
+    public AuditCheckpoint end() {
         return query(seals::end);
     }
 
     /// Whether the record has this event, and so all that came before it.
-    public boolean has(Checkpoint event) {
+    public boolean has(AuditCheckpoint event) {
         return query(() -> database.withHandle(handle -> SealTable.has(handle, event)));
     }
 
@@ -247,7 +247,7 @@ public abstract sealed class SqlJournal implements AuditRecord, AutoCloseable
     }
 
     /// Verifies the whole record against its hashes and against a checkpoint that was kept elsewhere.
-    public synchronized Verification verify(Optional<Checkpoint> witness) {
+    public synchronized Verification verify(Optional<AuditCheckpoint> witness) {
         var found = query(() -> new RecordVerifier(seals, signatures, witness).run());
         if (found instanceof Verification.Whole(var last)) {
             checkedUpTo = last.position();

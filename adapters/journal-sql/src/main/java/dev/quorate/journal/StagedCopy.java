@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -38,7 +38,7 @@ final class StagedCopy implements AutoCloseable {
     /// Labels the copy as a backup, adds its key, and returns where it ends. Throws if it is not intact.
     ///
     /// - `original`: what was copied, for messages
-    Checkpoint finish(String original, Optional<String> secret, Instant made) throws IOException, SQLException {
+    AuditCheckpoint finish(String original, Optional<String> secret, Instant made) throws IOException, SQLException {
         var source = SqliteFile.ofCopy(file());
         Jdbi.create(source).useHandle(handle -> Label.BACKUP.add(handle, made));
         SqliteFile.refuseDamaged(file(), source);

@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.DateTimeException;
@@ -11,12 +11,12 @@ import java.util.function.Function;
 /// A row as it was read, not yet verified. `digest` is the digest of the run's plan when it was proposed.
 record StoredEvent(RunId run, long sequence, String at, String kind, String body, String digest) {
     /// Returns the event. Throws unless the row has the expected sequence number and its parts are consistent.
-    Entry entry(long expected, EventCodec codec) {
+    RunEntry entry(long expected, EventCodec codec) {
         var event = event(expected, text -> codec.read(run, sequence, text));
         if (event instanceof RunEvent.Proposed(var request, _, _)) {
             holdAgainstDigest(request.plan().digest().hex());
         }
-        return new Entry(run, sequence, time(), event);
+        return new RunEntry(run, sequence, time(), event);
     }
 
     /// Reads the body as an event of a run, or of an incident.

@@ -1,12 +1,12 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import java.util.Optional;
 
 /// The result of verifying a record against its own hashes and against a checkpoint kept elsewhere.
 public sealed interface Verification {
     /// The record is intact and ends at `last`.
-    record Whole(Checkpoint last) implements Verification {}
+    record Whole(AuditCheckpoint last) implements Verification {}
 
     /// `first` describes the first mismatch in one sentence.
     record Broken(String first) implements Verification {}

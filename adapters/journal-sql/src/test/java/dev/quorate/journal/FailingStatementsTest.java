@@ -7,8 +7,8 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Outbox.Outgoing;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ final class FailingStatementsTest {
 
     private int story(int fatal, boolean done) throws Exception {
         var file = Files.copy(empty, directory.resolve(fatal + "-" + done + ".db"));
-        var acknowledged = new ArrayList<Entry>();
+        var acknowledged = new ArrayList<RunEntry>();
         var database = new FailingDatabase(SqliteFile.forWriting(file), fatal, done);
         try (var pool = SqliteFile.pool(database.source(), false)) {
             var appended = appendAll(file, pool, acknowledged);
@@ -79,14 +79,14 @@ final class FailingStatementsTest {
     }
 
     /// Returns whether all appends succeeded. Stops at the first failure, as every writer does.
-    private boolean appendAll(Path file, HikariDataSource pool, List<Entry> acknowledged) {
+    private boolean appendAll(Path file, HikariDataSource pool, List<RunEntry> acknowledged) {
         var jdbi = Jdbi.create(pool);
         var tables = new RunTables(jdbi, new OutboxTables(jdbi, Signatures.none()), Signatures.none(), () -> 0);
         try {
             while (acknowledged.size() < events.size()) {
                 var next = events.get(acknowledged.size());
                 acknowledged.add(tables.append(
-                        new Entry(RUN, acknowledged.size() + 1, Instant.EPOCH, next), _ -> List.of(OUTBOX_ENTRY)));
+                        new RunEntry(RUN, acknowledged.size() + 1, Instant.EPOCH, next), _ -> List.of(OUTBOX_ENTRY)));
             }
             return true;
         } catch (RuntimeException e) {
@@ -97,7 +97,7 @@ final class FailingStatementsTest {
         }
     }
 
-    private static List<Entry> kept(HikariDataSource pool) {
+    private static List<RunEntry> kept(HikariDataSource pool) {
         var jdbi = Jdbi.create(pool);
         var outboxEntries = new OutboxTables(jdbi, Signatures.none());
         var kept = new RunTables(jdbi, outboxEntries, Signatures.none(), () -> 0).entries(RUN);

@@ -7,8 +7,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox.Outgoing;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.nio.file.Path;
@@ -55,7 +55,8 @@ final class FullDiskTest {
             assertThat(kept).hasSizeGreaterThan(1);
             allOrNothing(database, kept.size());
             allowPages(pool, 3000);
-            assertThat(tables.append(new Entry(RUN, kept.size() + 1, Instant.EPOCH, LONG), _ -> List.of(OUTBOX_ENTRY))
+            assertThat(tables.append(
+                                    new RunEntry(RUN, kept.size() + 1, Instant.EPOCH, LONG), _ -> List.of(OUTBOX_ENTRY))
                             .sequence())
                     .isEqualTo(kept.size() + 1);
             allOrNothing(database, kept.size() + 1);
@@ -75,7 +76,7 @@ final class FullDiskTest {
 
     private static void appendUntilFull(RunTables tables) {
         for (int sequence = 2; sequence < 1000; sequence++) {
-            tables.append(new Entry(RUN, sequence, Instant.EPOCH, LONG), _ -> List.of(OUTBOX_ENTRY));
+            tables.append(new RunEntry(RUN, sequence, Instant.EPOCH, LONG), _ -> List.of(OUTBOX_ENTRY));
         }
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class KilledWriterTest {
                 var found = journal.entries(Appender.RUN);
                 assertThat((long) found.size()).isBetween(acknowledged, acknowledged + 1);
                 assertThat(found)
-                        .extracting(Entry::sequence)
+                        .extracting(RunEntry::sequence)
                         .containsExactlyElementsOf(
                                 LongStream.rangeClosed(1, found.size()).boxed().toList());
                 assertThat(journal.openRuns()).containsExactly(Appender.RUN);

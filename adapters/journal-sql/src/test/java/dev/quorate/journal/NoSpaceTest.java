@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class NoSpaceTest {
                 var found = journal.entries(RUN);
                 assertThat((long) found.size()).isBetween(acknowledged.count(), acknowledged.count() + 1);
                 assertThat(found)
-                        .extracting(Entry::sequence)
+                        .extracting(RunEntry::sequence)
                         .containsExactlyElementsOf(
                                 LongStream.rangeClosed(1, found.size()).boxed().toList());
                 assertThat(journal.verify(Optional.empty())).isInstanceOf(Verification.Whole.class);

@@ -1,8 +1,8 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.io.IOException;
@@ -83,29 +83,29 @@ final class StoreAudit {
     }
 
     /// Of the whole record; the hash over the run that ended there is none of its.
-    private Checkpoint checkpoint(int events) {
+    private AuditCheckpoint checkpoint(int events) {
         if (events == 0) {
-            return Checkpoint.EMPTY;
+            return AuditCheckpoint.EMPTY;
         }
         var sealed = written.events().get(events - 1).sealed();
-        return new Checkpoint(sealed.position(), sealed.head());
+        return new AuditCheckpoint(sealed.position(), sealed.head());
     }
 
-    private Verification opened(Connection connection, Optional<Checkpoint> witness) throws SQLException {
+    private Verification opened(Connection connection, Optional<AuditCheckpoint> witness) throws SQLException {
         SqliteFile.refuseDamaged(file, connection);
         return new RecordVerifier(new SealTable(Jdbi.create(connection), Signatures.none()), Signatures.none(), witness)
                 .run();
     }
 
     /// Checks every query that the bot makes on a record against the same prefix of what was written.
-    private boolean isAsWritten(Connection connection, Checkpoint end) {
+    private boolean isAsWritten(Connection connection, AuditCheckpoint end) {
         var database = Jdbi.create(connection);
         var tables = new RunTables(database, new OutboxTables(database, Signatures.none()), Signatures.none(), () -> 0);
         var events = written.events().stream()
                 .limit(end.position())
                 .map(WrittenStore.Written::entry)
                 .toList();
-        var runs = new ArrayList<>(events.stream().map(Entry::run).distinct().toList());
+        var runs = new ArrayList<>(events.stream().map(RunEntry::run).distinct().toList());
         return end.equals(checkpoint((int) end.position()))
                 && tables.runs().equals(runs.reversed())
                 && tables.open()
@@ -115,11 +115,11 @@ final class StoreAudit {
                 && runs.stream().allMatch(run -> tables.entries(run).equals(of(run, events)));
     }
 
-    private static List<Entry> of(RunId run, List<Entry> events) {
+    private static List<RunEntry> of(RunId run, List<RunEntry> events) {
         return events.stream().filter(event -> event.run().equals(run)).toList();
     }
 
-    private static boolean isOpen(List<Entry> run) {
+    private static boolean isOpen(List<RunEntry> run) {
         return !(run.getLast().event() instanceof RunEvent.Closed);
     }
 }

@@ -3,7 +3,7 @@ package dev.quorate.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.nio.file.Files;
@@ -83,7 +83,8 @@ final class VerificationTest {
 
     /// Applies the change on one connection and rolls it back. Creating and syncing thousands of files is slow.
     private static Verification verifiedWith(
-            Change change, Jdbi database, Connection connection, Optional<Checkpoint> witness) throws SQLException {
+            Change change, Jdbi database, Connection connection, Optional<AuditCheckpoint> witness)
+            throws SQLException {
         Change.allowAll(database);
         connection.setAutoCommit(false);
         try {
@@ -130,7 +131,7 @@ final class VerificationTest {
         try (var journal = SqliteJournal.open(whole)) {
             journal.append(FIRST, EVENTS / 2, Instant.EPOCH, new RunEvent.StopAsked("ada"));
         }
-        var spoken = Checkpoint.of(end().text()).orElseThrow();
+        var spoken = AuditCheckpoint.parse(end().toShortText()).orElseThrow();
         assertThat(verified(whole, Optional.of(spoken))).isInstanceOf(Verification.Whole.class);
         assertThat(verified(older, Optional.of(spoken)))
                 .isEqualTo(new Verification.Broken("The record ends at position 24, and the checkpoint was taken at"
@@ -139,7 +140,7 @@ final class VerificationTest {
 
     @Test
     void the_outbox_entry_about_an_event_can_name_the_checkpoint_with_that_event_in_it() {
-        var said = new AtomicReference<>(Checkpoint.EMPTY);
+        var said = new AtomicReference<>(AuditCheckpoint.EMPTY);
         try (var journal = SqliteJournal.open(whole)) {
             journal.append(FIRST, EVENTS / 2, Instant.EPOCH, new RunEvent.StopAsked("ada"), end -> {
                 said.set(end);
@@ -160,13 +161,13 @@ final class VerificationTest {
                         "event 1 of run " + FIRST + " was put in beside the record: it has no seal."));
     }
 
-    private Checkpoint end() {
+    private AuditCheckpoint end() {
         try (var journal = SqliteJournal.openForReading(whole)) {
             return ((Verification.Whole) journal.verify(Optional.empty())).last();
         }
     }
 
-    private static Verification verified(Path file, Optional<Checkpoint> witness) {
+    private static Verification verified(Path file, Optional<AuditCheckpoint> witness) {
         try (var journal = SqliteJournal.openForReading(file)) {
             return journal.verify(witness);
         }

@@ -1,8 +1,8 @@
 package dev.quorate.journal;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -28,7 +28,7 @@ final class WrittenStore {
     private static final String LONG = "what the host said ".repeat(120);
 
     /// - `logEnd`: the log's bytes up to here, and the whole file, make the event durable
-    record Written(Entry entry, Checkpoint sealed, int logEnd) {}
+    record Written(RunEntry entry, AuditCheckpoint sealed, int logEnd) {}
 
     private final byte[] main;
     private final byte[] log;
@@ -118,7 +118,7 @@ final class WrittenStore {
             throws IOException {
         var after =
                 events.stream().filter(known -> known.entry().run().equals(run)).count();
-        var sealed = new AtomicReference<>(Checkpoint.EMPTY);
+        var sealed = new AtomicReference<>(AuditCheckpoint.EMPTY);
         var entry = journal.append(run, after, Instant.EPOCH.plusSeconds(events.size()), event, end -> {
             sealed.set(end);
             return List.of();

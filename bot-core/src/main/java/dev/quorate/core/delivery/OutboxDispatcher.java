@@ -7,8 +7,8 @@ import dev.quorate.core.delivery.channel.PictureSender;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,11 +95,11 @@ final class OutboxDispatcher<M> {
     }
 
     /// The sender of the channel where the run is shown in this chat, wherever it was asked for.
-    private Optional<ChannelSender<M>> senderOfRun(Progress progress) {
+    private Optional<ChannelSender<M>> senderOfRun(RunProgress progress) {
         return progress.placeIn(context.dialect().chat()).map(this::senderFor);
     }
 
-    private Progress loadProgress(RunId run) {
-        return Progress.of(context.journal().entries(run));
+    private RunProgress loadProgress(RunId run) {
+        return RunProgress.of(context.journal().entries(run));
     }
 }

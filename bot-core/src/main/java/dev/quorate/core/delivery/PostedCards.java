@@ -10,20 +10,20 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /// Looks up the plans that a chat has shown, to handle presses of their buttons.
 public record PostedCards(
-        Store store, ChatDialect dialect, Function<Progress, Url> via, Runnable collect, Clock clock) {
+        Store store, ChatDialect dialect, Function<RunProgress, Url> via, Runnable collect, Clock clock) {
     public Optional<Card> findCard(String digest) {
         return MessageIndex.of(store.outbox(), dialect.chat())
                 .findRun(digest)
                 .map(store.journal()::entries)
                 .filter(entries -> !entries.isEmpty())
-                .map(Progress::of)
+                .map(RunProgress::of)
                 .map(run -> Card.of(run, via.apply(run)));
     }
 

@@ -12,8 +12,8 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class PostedPlanChecker {
     private final ChatClient<?> api;
     private final Store store;
     private final ChatDialect dialect;
-    private final Function<Progress, Url> via;
+    private final Function<RunProgress, Url> via;
     private final Runnable collect;
     private final Clock clock;
     private final Map<RunId, LastCheck> lastChecks = new ConcurrentHashMap<>();
@@ -63,7 +63,7 @@ public final class PostedPlanChecker {
             ChatClient<?> api,
             Store store,
             ChatDialect dialect,
-            Function<Progress, Url> via,
+            Function<RunProgress, Url> via,
             Runnable collect,
             Clock clock) {
         this.api = api;
@@ -157,7 +157,7 @@ public final class PostedPlanChecker {
 
     /// Queues the card again. The sender then finds that it cannot be edited, and posts a new one.
     private Optional<String> requestRepost(RunId run, LastCheck known) {
-        var progress = Progress.of(store.journal().entries(run));
+        var progress = RunProgress.of(store.journal().entries(run));
         progress.placeIn(dialect.chat()).ifPresent(place -> {
             var card = new Notice.CardShown(Card.of(progress, via.apply(progress)));
             store.outbox().markDelivered(dialect.chat(), List.of(), new PlanVisibility.Missing().toMetadata(run));

@@ -15,8 +15,8 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -40,12 +40,12 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     public record Dependencies(
             Store store,
             Function<Request, List<String>> approvers,
-            Function<Progress, Url> via,
+            Function<RunProgress, Url> via,
             Clock clock,
             Optional<WebPageAddress> page) {
         /// For a bot without a web page.
         public Dependencies(
-                Store store, Function<Request, List<String>> approvers, Function<Progress, Url> via, Clock clock) {
+                Store store, Function<Request, List<String>> approvers, Function<RunProgress, Url> via, Clock clock) {
             this(store, approvers, via, clock, Optional.empty());
         }
     }

@@ -49,7 +49,7 @@ import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RunActivity;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.ApproverVerifier;
 import dev.quorate.core.runner.RunContext;
 import dev.quorate.core.runner.RunQueue;
@@ -299,7 +299,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// The endpoint that the commands of this run's card point at.
-    public Url chooseEndpoint(Progress progress) {
+    public Url chooseEndpoint(RunProgress progress) {
         return endpointChooser.chooseEndpoint(progress);
     }
 

@@ -8,7 +8,7 @@ import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.RunQueue;
 import java.util.Arrays;
 import java.util.List;
@@ -119,11 +119,11 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
         return recorder.openRuns(queue.name()).stream().map(Autocompleter::toCandidate);
     }
 
-    private static CompletionItem toCandidate(Progress run) {
+    private static CompletionItem toCandidate(RunProgress run) {
         var plan = run.plan();
         return new CompletionItem(
                 plan.digest().brief(),
-                plan.digest().brief() + ": " + plan.title() + ", " + run.state().word());
+                plan.digest().brief() + ": " + plan.title() + ", " + run.state().label());
     }
 
     private static Stream<CompletionItem> snapshotCandidates(RunQueue queue) {

@@ -22,7 +22,7 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.upgrade.Release;
 import dev.quorate.core.watch.Watch;
@@ -157,7 +157,7 @@ public record BotQuestionHandler(
                         .collect(Collectors.joining("\n"));
     }
 
-    private String describeRuns(List<Progress> runs, List<RunQueue> here) {
+    private String describeRuns(List<RunProgress> runs, List<RunQueue> here) {
         if (!runs.isEmpty()) {
             return runs.stream().map(EventNotices::statusLine).collect(Collectors.joining("\n"));
         }
@@ -209,7 +209,7 @@ public record BotQuestionHandler(
     }
 
     /// Summarizes this room's open runs, or the named run, for somebody who joins late.
-    private void answerBrief(IncomingMessage incoming, List<Progress> runs, List<RunQueue> here) {
+    private void answerBrief(IncomingMessage incoming, List<RunProgress> runs, List<RunQueue> here) {
         var remarks = watchRemarks(here);
         var texts = new StringJoiner("\n\n")
                 .setEmptyValue(describeRuns(List.of(), here) + (remarks.isEmpty() ? " " : remarks + "\n")
@@ -224,7 +224,7 @@ public record BotQuestionHandler(
         tellRoom(incoming, texts.toString(), times);
     }
 
-    private static List<Progress> runsOfClusters(List<RunQueue> here, List<Progress> runs) {
+    private static List<RunProgress> runsOfClusters(List<RunQueue> here, List<RunProgress> runs) {
         var clusters = here.stream().map(RunQueue::name).toList();
         return runs.stream()
                 .filter(run -> clusters.contains(run.plan().ask().cluster()))
@@ -232,7 +232,7 @@ public record BotQuestionHandler(
     }
 
     /// Finds open runs by digest or id, and closed ones by their id or its last part.
-    private List<Progress> findRuns(String word) {
+    private List<RunProgress> findRuns(String word) {
         var open = recorder.findOpenRuns(word);
         return open.isEmpty()
                 ? recorder.auditRecord().runs().stream()

@@ -16,7 +16,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.RunQueue;
 import java.util.Comparator;
@@ -156,7 +156,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
     }
 
     /// The open plans with a step on a host that the objection names, or all if it names none.
-    private Stream<Progress> findConcernedRuns(IncomingMessage incoming, ParsedCommand.Objection objection) {
+    private Stream<RunProgress> findConcernedRuns(IncomingMessage incoming, ParsedCommand.Objection objection) {
         return openRuns(incoming)
                 .filter(run -> objection.hosts().isEmpty()
                         || run.plan().steps().stream()
@@ -197,14 +197,14 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         };
     }
 
-    private static String howToApprove(IncomingMessage incoming, Progress run) {
+    private static String howToApprove(IncomingMessage incoming, RunProgress run) {
         return isAsker(incoming, run)
                 ? "Your plan " + run.digest().brief() + " " + run.request().describeNeededVotes(run.votes()) + "."
                 : suggestCommand(ApprovalDecision.approveCommand(run.request(), run.votes()), run);
     }
 
     /// A typed `abort` asks for no confirmation, so the advice says what it would undo.
-    private static String howToEnd(IncomingMessage incoming, Progress run) {
+    private static String howToEnd(IncomingMessage incoming, RunProgress run) {
         var plan = run.digest().brief();
         if (run.state() == RunState.WAITING) {
             return suggestCommand(isAsker(incoming, run) ? "withdraw " + plan : "deny " + plan + " because ...", run);
@@ -219,7 +219,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                                 .orElse("");
     }
 
-    private static String howToStop(Progress run) {
+    private static String howToStop(RunProgress run) {
         var plan = run.digest().brief();
         if (run.state() == RunState.WAITING) {
             return "Plan " + plan + " has not begun. It does nothing until it is approved.";
@@ -229,33 +229,34 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                 : "Plan " + plan + " has halted already. It stays halted until somebody gives an order.";
     }
 
-    private static String howToContinue(IncomingMessage incoming, Progress run) {
+    private static String howToContinue(IncomingMessage incoming, RunProgress run) {
         var plan = run.digest().brief();
         return run.state() == RunState.WAITING
                 ? howToApprove(incoming, run)
                 : continueCommand(run)
                         .map(onward -> suggestCommand(onward, run))
-                        .orElse("Plan " + plan + ": " + run.word() + ". `brief " + plan + "` says what comes next.");
+                        .orElse("Plan " + plan + ": " + run.stateLabel() + ". `brief " + plan
+                                + "` says what comes next.");
     }
 
     /// Returns the command that continues a halted run. Some runs can only be aborted.
-    private static Optional<String> continueCommand(Progress run) {
+    private static Optional<String> continueCommand(RunProgress run) {
         return run.choices().stream()
                 .filter(choice -> !choice.equals("abort"))
                 .findFirst()
                 .map(choice -> choice + " " + run.digest().brief());
     }
 
-    private static boolean isAsker(IncomingMessage incoming, Progress run) {
+    private static boolean isAsker(IncomingMessage incoming, RunProgress run) {
         return run.request().origin().accounts().contains(incoming.account().toString());
     }
 
-    private static String suggestCommand(String command, Progress run) {
+    private static String suggestCommand(String command, RunProgress run) {
         return "For " + run.request().asker() + "'s plan \"" + run.plan().title() + "\", say `" + command + "`.";
     }
 
     private static Refusal adviseOnEach(
-            Stream<Progress> runs, String why, Function<Progress, String> line, String none) {
+            Stream<RunProgress> runs, String why, Function<RunProgress, String> line, String none) {
         var lines = runs.map(line).collect(Collectors.joining("\n"));
         return lines.isEmpty()
                 ? CommandRefusals.nothingDone(
@@ -281,12 +282,12 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                 .toList());
     }
 
-    private Stream<Progress> openRuns(IncomingMessage incoming) {
+    private Stream<RunProgress> openRuns(IncomingMessage incoming) {
         return rooms.clusters(incoming).stream().flatMap(cluster -> recorder.openRuns(cluster).stream());
     }
 
     /// `plan` is the beginning of a digest, or empty for all.
-    private Stream<Progress> openRuns(IncomingMessage incoming, String plan) {
+    private Stream<RunProgress> openRuns(IncomingMessage incoming, String plan) {
         return openRuns(incoming).filter(run -> run.digest().hex().startsWith(plan));
     }
 }

@@ -10,7 +10,7 @@ import dev.quorate.core.planning.ClusterOverlap;
 import dev.quorate.core.planning.OverlapFinder;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.RunQueue;
 import java.util.Collections;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class DuplicateClusterGuard {
     /// because it may be approved in the same second. It observes clusters, so call it outside of any lock.
     void compareWithOthers(RunQueue queue, Fingerprint seen) throws InterruptedException {
         var others = findSimilarRuns(queue, seen).stream()
-                .filter(run -> run.state().underWay() || !known.containsKey(clusterPair(queue, run)))
+                .filter(run -> run.state().isUnderWay() || !known.containsKey(clusterPair(queue, run)))
                 .map(DuplicateClusterGuard::clusterOf)
                 .distinct()
                 .flatMap(name -> rooms.findQueue(name).stream())
@@ -56,12 +56,12 @@ public final class DuplicateClusterGuard {
     /// nothing.
     Optional<Refusal> whyBusy(RunQueue queue, Fingerprint seen) {
         return findSimilarRuns(queue, seen).stream()
-                .filter(run -> run.state().underWay())
+                .filter(run -> run.state().isUnderWay())
                 .flatMap(run -> refusalFor(queue, seen, run).stream())
                 .findFirst();
     }
 
-    private Optional<Refusal> refusalFor(RunQueue queue, Fingerprint seen, Progress run) {
+    private Optional<Refusal> refusalFor(RunQueue queue, Fingerprint seen, RunProgress run) {
         var other = clusterOf(run);
         if (rooms.findQueue(other).isEmpty()) {
             return Optional.of(refuseAsBusy(
@@ -83,16 +83,16 @@ public final class DuplicateClusterGuard {
         };
     }
 
-    private static Refusal refuseAsBusy(RunQueue queue, Progress run, String same, String instead) {
+    private static Refusal refuseAsBusy(RunQueue queue, RunProgress run, String same, String instead) {
         return new Refusal(
                 "I did not start anything in " + queue.name() + ".",
                 same + " Run " + run.run() + " (plan " + run.digest() + ", "
-                        + run.state().word() + ") of " + clusterOf(run)
+                        + run.state().label() + ") of " + clusterOf(run)
                         + " holds the cluster. I allow one run at a time.",
                 instead);
     }
 
-    private List<Progress> findSimilarRuns(RunQueue queue, Fingerprint seen) {
+    private List<RunProgress> findSimilarRuns(RunQueue queue, Fingerprint seen) {
         return recorder.openRuns().stream()
                 .filter(_ -> queue.cluster().names().isConfigured())
                 .filter(run -> !clusterOf(run).equals(queue.name()))
@@ -137,11 +137,11 @@ public final class DuplicateClusterGuard {
         return ClusterId.parse(fingerprint.facts().getOrDefault("cluster", ""));
     }
 
-    private static Set<ClusterName> clusterPair(RunQueue queue, Progress run) {
+    private static Set<ClusterName> clusterPair(RunQueue queue, RunProgress run) {
         return Set.of(queue.name(), clusterOf(run));
     }
 
-    private static ClusterName clusterOf(Progress run) {
+    private static ClusterName clusterOf(RunProgress run) {
         return run.plan().ask().cluster();
     }
 }

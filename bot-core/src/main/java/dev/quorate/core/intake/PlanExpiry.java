@@ -2,8 +2,8 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -42,16 +42,16 @@ public final class PlanExpiry {
 
     /// Forgets all other runs and pins the deadline of each of these, so that setting the clock back later gives a
     /// paused run no extra time.
-    synchronized void trackOnly(Collection<Progress> open) {
-        ends.keySet().retainAll(open.stream().map(Progress::run).toList());
+    synchronized void trackOnly(Collection<RunProgress> open) {
+        ends.keySet().retainAll(open.stream().map(RunProgress::run).toList());
         open.forEach(this::deadline);
     }
 
-    synchronized boolean isExpired(Progress plan) {
+    synchronized boolean isExpired(RunProgress plan) {
         return !plan.request().isOpen(clock.now()) || clock.elapsed().compareTo(deadline(plan)) >= 0;
     }
 
-    private Duration deadline(Progress plan) {
+    private Duration deadline(RunProgress plan) {
         return ends.computeIfAbsent(plan.run(), _ -> deadline(plan.request()));
     }
 

@@ -27,11 +27,11 @@ import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
@@ -158,12 +158,12 @@ public record PlanRequestHandler(
     }
 
     private void preview(IncomingMessage incoming, Plan plan) {
-        var proposed = new Entry(
+        var proposed = new RunEntry(
                 new RunId("preview"),
                 1,
                 clock.now(),
                 new RunEvent.Proposed(toRequest(plan, incoming), incoming.place()));
-        var progress = Progress.of(List.of(proposed));
+        var progress = RunProgress.of(List.of(proposed));
         notifier.tell(
                 incoming.place(),
                 new Notice.PlanPreviewed(Card.of(progress, endpointChooser.chooseEndpoint(progress))));

@@ -10,8 +10,8 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Drift;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.StateDrift;
 import dev.quorate.core.runner.PollTimer;
 import dev.quorate.core.runner.StepRunner;
 import java.util.List;
@@ -35,12 +35,12 @@ public record RecheckHandler(RoomDirectory rooms, RunRecorder recorder, Notifier
                 List.of(seen.at(), run.request().expires()));
     }
 
-    private ClusterState awaitNoDrift(Progress run, ClusterReader cluster) throws InterruptedException {
+    private ClusterState awaitNoDrift(RunProgress run, ClusterReader cluster) throws InterruptedException {
         var wait = new PollTimer(clock, StepRunner.SETTLE);
         var observer = new Observer(clock);
         var purpose = new Purpose.Decision(run.plan().focus());
         var seen = observer.observe(cluster, purpose);
-        while (!Drift.of(run, seen.fingerprint()).isEmpty() && wait.hasTimeLeft()) {
+        while (!StateDrift.findBlocking(run, seen.fingerprint()).isEmpty() && wait.hasTimeLeft()) {
             wait.pause();
             seen = observer.observe(cluster, purpose);
         }

@@ -5,7 +5,7 @@ import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.RunQueue;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -106,7 +106,7 @@ public final class RoomDirectory {
     }
 
     /// Returns the rooms of the run's cluster.
-    List<String> roomsOf(Progress run) {
+    List<String> roomsOf(RunProgress run) {
         return findQueue(run.plan().ask().cluster())
                 .map(queue -> queue.inventory().rooms())
                 .orElse(List.of());

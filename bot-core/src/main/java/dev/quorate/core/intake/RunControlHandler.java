@@ -11,10 +11,10 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.ApproverVerifier;
 import dev.quorate.core.runner.RunQueue;
@@ -80,7 +80,7 @@ public final class RunControlHandler {
         return control.order() != ParsedCommand.RunAction.ABORT
                         && findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
                 ? queue.activeRun()
-                        .filter(run -> !run.touched())
+                        .filter(run -> !run.hasChangedAnything())
                         .flatMap(run ->
                                 notifier.whyPlanUnreadable(run, incoming.place().chat()))
                         .map(why -> CommandRefusals.nothingDone(
@@ -135,7 +135,7 @@ public final class RunControlHandler {
         return findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
                 && queue.activeRun().stream()
                         .flatMap(run -> recorder.entries(run.run()).stream())
-                        .map(Entry::event)
+                        .map(RunEntry::event)
                         .anyMatch(event -> event instanceof RunEvent.Resumed
                                 || event instanceof RunEvent.RetryAsked
                                 || event instanceof RunEvent.AbortAsked
@@ -174,7 +174,8 @@ public final class RunControlHandler {
                 .toList();
     }
 
-    private Optional<Refusal> findObjection(Progress run, ParsedCommand.RunAction action, Person person, long number) {
+    private Optional<Refusal> findObjection(
+            RunProgress run, ParsedCommand.RunAction action, Person person, long number) {
         if (!run.request().rule().allows(person)
                 && !person.name().equals(run.request().asker())) {
             return Optional.of(CommandRefusals.nothingDone(
@@ -184,14 +185,15 @@ public final class RunControlHandler {
         // Remember even a stop that comes too late to stop anything: it is still the latest command.
         if (action == ParsedCommand.RunAction.STOP) {
             stops.keySet()
-                    .retainAll(recorder.openRuns().stream().map(Progress::run).toList());
+                    .retainAll(
+                            recorder.openRuns().stream().map(RunProgress::run).toList());
             stops.put(run.run(), number);
         }
         var fits = switch (action) {
             // A supporter can withdraw their support even while the run is paused.
             case STOP ->
                 run.state() == RunState.RUNNING
-                        || (!run.touched() && run.support().people().containsKey(person.name()));
+                        || (!run.hasChangedAnything() && run.support().people().containsKey(person.name()));
             case RESUME -> run.state() == RunState.STOPPED;
             case RETRY -> run.state() == RunState.NEEDS_PERSON;
             case ABORT -> run.state() == RunState.STOPPED || run.state() == RunState.NEEDS_PERSON;
@@ -199,22 +201,26 @@ public final class RunControlHandler {
         return fits
                 ? Optional.empty()
                 : Optional.of(CommandRefusals.nothingDone(
-                        "The run is " + run.word() + ", so `" + commandWord(action) + "` does not apply.",
+                        "The run is " + run.stateLabel() + ", so `" + commandWord(action) + "` does not apply.",
                         run.choices().isEmpty()
                                 ? run.state() == RunState.RUNNING ? "Say `stop` first." : "Ask `status`."
                                 : "Say `" + String.join("` or `", run.choices()) + "`."));
     }
 
     /// Refuses the command if it must come from somebody other than the asker.
-    private Optional<Refusal> refuseAskerAlone(Progress run, ParsedCommand.RunAction action, Person person) {
+    private Optional<Refusal> refuseAskerAlone(RunProgress run, ParsedCommand.RunAction action, Person person) {
         return isConsent(action) && person.name().equals(run.request().asker())
                 ? ApprovalEligibility.refuseAskerAlone(
-                        run.request(), run.support(), run.touched(), expiry.isExpired(run), commandWord(action))
+                        run.request(),
+                        run.support(),
+                        run.hasChangedAnything(),
+                        expiry.isExpired(run),
+                        commandWord(action))
                 : Optional.empty();
     }
 
     private static Optional<Refusal> refuseSharedLogin(
-            Progress run, ParsedCommand.RunAction action, Person person, IncomingMessage incoming) {
+            RunProgress run, ParsedCommand.RunAction action, Person person, IncomingMessage incoming) {
         var account = incoming.account().toString();
         return isConsent(action)
                 ? ApprovalEligibility.refuseSharedLogin(
@@ -227,7 +233,7 @@ public final class RunControlHandler {
     }
 
     /// Refuses a command that a later stop overtook during a slow account lookup. The run must stay stopped.
-    private Optional<Refusal> refuseIfOvertaken(Progress run, ParsedCommand.RunAction action, long number) {
+    private Optional<Refusal> refuseIfOvertaken(RunProgress run, ParsedCommand.RunAction action, long number) {
         return action != ParsedCommand.RunAction.STOP && stops.getOrDefault(run.run(), number) > number
                 ? Optional.of(CommandRefusals.nothingDone(
                         "Somebody said `stop` in the meantime.",
@@ -236,7 +242,7 @@ public final class RunControlHandler {
     }
 
     private void carryOut(
-            IncomingMessage incoming, RunQueue queue, Progress run, ParsedCommand.RunAction action, Person person)
+            IncomingMessage incoming, RunQueue queue, RunProgress run, ParsedCommand.RunAction action, Person person)
             throws InterruptedException {
         var account = incoming.account().toString();
         var event = switch (action) {

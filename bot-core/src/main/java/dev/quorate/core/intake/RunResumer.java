@@ -8,8 +8,8 @@ import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.Optional;
@@ -46,13 +46,13 @@ public record RunResumer(
 
     /// What people said after the copy was made is lost, and so is what the run did afterwards. It is not left open
     /// for a person, because `abort` would undo steps of a repair that has long been finished.
-    private void closeAsOutdated(Progress found) {
-        var consequence = found.touched()
+    private void closeAsOutdated(RunProgress found) {
+        var consequence = found.hasChangedAnything()
                 ? " It may lack later steps of this run, so I neither continue nor undo it. Say `diagnose` to see how"
                         + " the cluster is."
                 : " It may lack a later denial, `stop` or step of this plan. Say `diagnose`, and ask again if the plan"
                         + " is still needed.";
-        var state = found.touched() ? RunState.FAILED : RunState.VOID;
+        var state = found.hasChangedAnything() ? RunState.FAILED : RunState.VOID;
         recorder.append(found.run(), new RunEvent.Closed(state, Card.OLDER_COPY + consequence));
     }
 
@@ -68,10 +68,10 @@ public record RunResumer(
     }
 
     /// Reports the run's last state. Returns the task that continues it, if any.
-    private Optional<Runnable> prepareResume(Progress found) {
+    private Optional<Runnable> prepareResume(RunProgress found) {
         var queue = rooms.findQueue(found.plan().ask().cluster());
         var resumable = found.state() == RunState.RUNNING || found.state() == RunState.PAUSED;
-        if (queue.isPresent() && resumable && !found.touched() && expiry.isExpired(found)) {
+        if (queue.isPresent() && resumable && !found.hasChangedAnything() && expiry.isExpired(found)) {
             handOver(
                     recorder.append(found.run(), recoveredEvent(found, AWAY)),
                     "The plan was approved until " + Utc.day(found.request().expires())
@@ -103,12 +103,12 @@ public record RunResumer(
         return Optional.empty();
     }
 
-    private static RunEvent recoveredEvent(Progress found, String why) {
+    private static RunEvent recoveredEvent(RunProgress found, String why) {
         return new RunEvent.Recovered(why + HaltedRunText.describeOpenRun(found));
     }
 
     /// Closes a run that its votes do not permit. Nobody could act on it, so it must not hold the cluster.
-    private Optional<Permit> permitOrClose(Progress found) {
+    private Optional<Permit> permitOrClose(RunProgress found) {
         if (ApprovalDecision.of(found.request(), found.votes(), clock.now())
                 instanceof ApprovalDecision.Permitted(var permit)) {
             return Optional.of(permit);
@@ -124,7 +124,7 @@ public record RunResumer(
 
     /// Voids a waiting plan whose rule has changed, because its card may promise what a stricter rule forbids. If the
     /// rule is the same, reviews the votes, because the configured people may have changed.
-    private void reviewWaitingPlan(Progress waiting) {
+    private void reviewWaitingPlan(RunProgress waiting) {
         var risk = waiting.plan().risk();
         if (!policy.ruleFor(waiting.plan()).equals(waiting.request().rule())) {
             var why = "The approval rule for " + risk.word() + " plans changed while this plan waited. Nothing was"
@@ -135,7 +135,7 @@ public record RunResumer(
         }
     }
 
-    private void handOver(Progress progress, String why, List<String> choices) {
+    private void handOver(RunProgress progress, String why, List<String> choices) {
         recorder.append(progress.run(), new RunEvent.NeedsPerson(why, choices));
     }
 }

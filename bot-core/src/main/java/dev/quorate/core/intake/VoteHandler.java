@@ -17,8 +17,8 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.ApproverVerifier;
 import dev.quorate.core.runner.RunQueue;
@@ -66,9 +66,9 @@ public record VoteHandler(
         });
     }
 
-    private Optional<Progress> findWaitingPlan(IncomingMessage incoming, String digest) {
+    private Optional<RunProgress> findWaitingPlan(IncomingMessage incoming, String digest) {
         var here = people.findByAccount(incoming.account()).isEmpty()
-                ? List.<Progress>of()
+                ? List.<RunProgress>of()
                 : recorder.findOpenRuns(digest, rooms.clusters(incoming));
         return here.size() == 1 && here.getFirst().state() == RunState.WAITING
                 ? Optional.of(here.getFirst())
@@ -134,7 +134,7 @@ public record VoteHandler(
         }
     }
 
-    private String describeExpiry(Progress progress) {
+    private String describeExpiry(RunProgress progress) {
         var request = progress.request();
         return clock.now().isBefore(request.posted())
                 ? "It was posted at " + Utc.day(request.posted())
@@ -144,7 +144,7 @@ public record VoteHandler(
     }
 
     /// Rechecks a plan after startup: the configured people may have changed since the plan was asked for.
-    synchronized void reviewVotes(Progress found) {
+    synchronized void reviewVotes(RunProgress found) {
         var facts = approvers.configuredFacts(found);
         ApprovalEligibility.explainUnknownAsker(found.request(), facts.asker().person())
                 .ifPresentOrElse(why -> voidPlan(found, why), () -> {
@@ -153,7 +153,7 @@ public record VoteHandler(
     }
 
     /// Revokes only the votes that have stopped counting. The plan then waits for another vote.
-    private Progress dropLapsedVotes(Progress progress, ConsentFacts facts) {
+    private RunProgress dropLapsedVotes(RunProgress progress, ConsentFacts facts) {
         var now = progress;
         for (var lapsed : ApprovalEligibility.findLapsedVotes(progress.request(), progress.votes(), facts)
                 .entrySet()) {
@@ -164,7 +164,7 @@ public record VoteHandler(
         return now;
     }
 
-    private void voidPlan(Progress progress, String why) {
+    private void voidPlan(RunProgress progress, String why) {
         recorder.append(
                 progress.run(),
                 new RunEvent.Closed(RunState.VOID, why + " Nothing was changed. Ask again for a new plan."));
@@ -177,7 +177,7 @@ public record VoteHandler(
                 .forEach(this::applyRecordedVotes);
     }
 
-    private void applyRecordedVotes(Progress progress) {
+    private void applyRecordedVotes(RunProgress progress) {
         var approvalDecision = ApprovalDecision.of(progress.request(), progress.votes(), clock.now());
         if (approvalDecision instanceof ApprovalDecision.Denied(var no)) {
             closeAsDenied(progress, no);
@@ -194,12 +194,12 @@ public record VoteHandler(
                 .or(() -> duplicates.whyBusy(queue, permit.plan().fingerprint()));
     }
 
-    private void startRun(RunQueue queue, Progress progress, Permit permit) {
+    private void startRun(RunQueue queue, RunProgress progress, Permit permit) {
         var by = permit.votes().stream().map(Vote::person).toList();
         queue.execute(permit, progress.run(), new RunEvent.Permitted(by));
     }
 
-    private void closeAsDenied(Progress progress, Vote.No no) {
+    private void closeAsDenied(RunProgress progress, Vote.No no) {
         recorder.append(
                 progress.run(),
                 new RunEvent.Closed(
@@ -207,7 +207,7 @@ public record VoteHandler(
     }
 
     private synchronized void withWaitingPlan(
-            IncomingMessage incoming, String digest, ConsentFacts facts, BiConsumer<Progress, Person> decision) {
+            IncomingMessage incoming, String digest, ConsentFacts facts, BiConsumer<RunProgress, Person> decision) {
         closeExpiredPlans();
         var here = recorder.findOpenRuns(digest, rooms.clusters(incoming));
         if (here.isEmpty() && answerIfOver(incoming, digest)) {
@@ -228,7 +228,7 @@ public record VoteHandler(
                     "",
                     CommandRefusals.unknownAccount(ApprovalEligibility.NOT_COUNTED, incoming.account()));
         } else if (progress.state() != RunState.WAITING) {
-            var why = "Plan " + progress.digest() + " is " + progress.word() + " already.";
+            var why = "Plan " + progress.digest() + " is " + progress.stateLabel() + " already.";
             refuseVote(incoming, progress, person.get(), why, "Ask `status`.");
         } else if (doubt.isPresent()) {
             refuseVote(
@@ -244,13 +244,13 @@ public record VoteHandler(
 
     private boolean answerIfOver(IncomingMessage incoming, String digest) {
         var over = recorder.findNewestRun(digest, rooms.clusters(incoming))
-                .filter(run -> run.state().over());
+                .filter(run -> run.state().isOver());
         over.ifPresent(run -> {
             var next = run.state() == RunState.EXPIRED || run.state() == RunState.VOID
                     ? "ask again " + run.digest().brief()
                     : "status";
-            var why = "Plan " + run.digest().brief() + " is over: " + run.word() + " at " + Utc.clock(run.updated())
-                    + ".";
+            var why = "Plan " + run.digest().brief() + " is over: " + run.stateLabel() + " at "
+                    + Utc.clock(run.updated()) + ".";
             var refusal = new Refusal(ApprovalEligibility.NOT_COUNTED, why, "Say `" + next + "`.");
             var notice = new Notice.Refused(refusal, Notice.Audience.ASKER);
             notifier.tellWithButtons(incoming.place(), notice, CommandButton.forCommands(List.of(next)), run.updated());
@@ -275,7 +275,8 @@ public record VoteHandler(
         return counted;
     }
 
-    private void castVote(IncomingMessage incoming, Progress progress, Person person, Vote vote, ConsentFacts facts) {
+    private void castVote(
+            IncomingMessage incoming, RunProgress progress, Person person, Vote vote, ConsentFacts facts) {
         switch (ApprovalDecision.withVote(progress.request(), progress.votes(), vote, facts, clock.now())) {
             case ApprovalDecision.NotCounted(var refusal) -> {
                 refuse(incoming, progress, person.name(), refusal);
@@ -298,7 +299,7 @@ public record VoteHandler(
         }
     }
 
-    private void startIfFree(IncomingMessage incoming, Progress progress, Person person, Vote vote, Permit permit) {
+    private void startIfFree(IncomingMessage incoming, RunProgress progress, Person person, Vote vote, Permit permit) {
         var queue = rooms.findQueue(permit.plan().ask().cluster()).orElseThrow();
         var closed = whyCannotStart(queue, permit);
         if (closed.isPresent()) {
@@ -311,12 +312,12 @@ public record VoteHandler(
         confirmVote(incoming, progress, vote);
     }
 
-    private void recordVote(Progress progress, Vote vote) {
+    private void recordVote(RunProgress progress, Vote vote) {
         recorder.append(progress.run(), new RunEvent.Voted(vote));
     }
 
     /// Confirms the vote. This comes last, so that the vote takes effect even if the confirmation fails.
-    private void confirmVote(IncomingMessage incoming, Progress progress, Vote vote) {
+    private void confirmVote(IncomingMessage incoming, RunProgress progress, Vote vote) {
         if (!notifier.showsRun(progress, incoming.place())) {
             var text = "The vote of " + vote.person() + " on " + progress.digest() + " counts.";
             var plan = progress.digest().brief();
@@ -326,12 +327,12 @@ public record VoteHandler(
         }
     }
 
-    private void refuseVote(IncomingMessage incoming, Progress progress, Person person, String why, String instead) {
+    private void refuseVote(IncomingMessage incoming, RunProgress progress, Person person, String why, String instead) {
         refuse(incoming, progress, person.name(), new Refusal(ApprovalEligibility.NOT_COUNTED, why, instead));
     }
 
     /// Records the refusal and also shows it where the vote was cast. If the run has ended, it is shown only there.
-    private void refuse(IncomingMessage incoming, Progress progress, String name, Refusal refusal) {
+    private void refuse(IncomingMessage incoming, RunProgress progress, String name, Refusal refusal) {
         var event = new RunEvent.VoteRefused(name, incoming.account().toString(), refusal);
         if (recorder.appendIfOpen(progress.run(), event).isEmpty()
                 || !notifier.isLive(incoming.place())

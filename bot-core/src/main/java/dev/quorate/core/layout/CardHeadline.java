@@ -20,7 +20,7 @@ public final class CardHeadline {
     public static String notificationText(Card card) {
         var cluster = card.plan().ask().cluster().value();
         return TextEscaper.truncate(cluster, CLUSTER) + " "
-                + (card.state().over() ? card.stateLabel() : stateLabel(card.state())) + ": "
+                + (card.state().isOver() ? card.stateLabel() : stateLabel(card.state())) + ": "
                 + titleWithoutCluster(card) + ".";
     }
 
@@ -40,7 +40,7 @@ public final class CardHeadline {
             case WAITING -> "waiting for approval";
 
             case NEEDS_PERSON -> "needs a person";
-            case RUNNING, PAUSED, STOPPED, DONE, FAILED, DENIED, EXPIRED, VOID -> state.word();
+            case RUNNING, PAUSED, STOPPED, DONE, FAILED, DENIED, EXPIRED, VOID -> state.label();
         };
     }
 
@@ -52,7 +52,7 @@ public final class CardHeadline {
             case NEEDS_PERSON -> "Needs a person at " + describeStep(card);
             case STOPPED -> "Stopped before " + describeStep(card);
             case DONE -> "Done";
-            case FAILED -> card.mark().isBack() ? "Aborted" : "Failed at " + describeStep(card);
+            case FAILED -> card.mark().isUndo() ? "Aborted" : "Failed at " + describeStep(card);
             case DENIED ->
                 Vote.findDenial(card.votes())
                         .map(no -> "Denied by " + no.person())
@@ -63,7 +63,7 @@ public final class CardHeadline {
     }
 
     private static String describeRunning(Card card) {
-        if (card.mark().isBack()) {
+        if (card.mark().isUndo()) {
             return "Undoing step " + Math.max(1, card.mark().step()) + " of " + stepCount(card);
         }
         if (card.now().stopping()) {
@@ -76,7 +76,7 @@ public final class CardHeadline {
 
     private static String describeStep(Card card) {
         var step = Math.clamp(card.mark().step(), 1, stepCount(card));
-        return (card.mark().isBack() ? "undo of step " : "step ") + step + " of " + stepCount(card);
+        return (card.mark().isUndo() ? "undo of step " : "step ") + step + " of " + stepCount(card);
     }
 
     private static int stepCount(Card card) {

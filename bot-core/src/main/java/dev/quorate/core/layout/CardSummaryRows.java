@@ -39,16 +39,16 @@ record CardSummaryRows(Card card) {
                     .andTime(card.request().expires());
         }
         var steps = plan().steps().size();
-        if (card.state().underWay()) {
+        if (card.state().isUnderWay()) {
             var at = Math.clamp(card.mark().step(), 1, steps);
             var phases = PlanPhase.of(plan());
             var phase = phases.stream()
                     .filter(one -> one.containsStep(at))
                     .findFirst()
                     .orElseThrow();
-            var standing = card.mark().isBack() ? Math.min(card.verified(), at) : card.verified();
+            var standing = card.mark().isUndo() ? Math.min(card.verified(), at) : card.verified();
             return Line.of(CardSymbols.progressBar(standing, steps) + " "
-                    + (card.mark().isBack() ? "Undoing phase " : "Phase ") + (phases.indexOf(phase) + 1) + " of "
+                    + (card.mark().isUndo() ? "Undoing phase " : "Phase ") + (phases.indexOf(phase) + 1) + " of "
                     + phases.size() + ": " + phase.title());
         }
         if (card.last().startsWith(Card.OLDER_COPY)) {
@@ -127,7 +127,7 @@ record CardSummaryRows(Card card) {
 
     private List<CardRow> rowsWhileRunning() {
         var rows = new ArrayList<CardRow>();
-        if (isPastPointOfNoReturn() || !card.mark().isBack()) {
+        if (isPastPointOfNoReturn() || !card.mark().isUndo()) {
             lossRow(isPastPointOfNoReturn() ? "are" : "will be").ifPresent(rows::add);
         }
         membersRow().ifPresent(rows::add);
@@ -188,7 +188,7 @@ record CardSummaryRows(Card card) {
                             + (CardButtons.needsReason(card) ? " Give a reason." : "")
                             + (request.rule().typeClusterName() ? " Type the cluster's name." : ""))));
         }
-        return card.state().over()
+        return card.state().isOver()
                         || (card.state() == RunState.RUNNING && card.now().stopping())
                 ? Optional.empty()
                 : Optional.of(new CardRow(
@@ -226,10 +226,10 @@ record CardSummaryRows(Card card) {
         var expected = plan().membersAfter(card.verified());
         return card.now()
                 .quorum()
-                .map(seen -> !card.mark().isBack() && seen.equals(expected.quorum())
+                .map(seen -> !card.mark().isUndo() && seen.equals(expected.quorum())
                         ? CardSymbols.drawMembers(expected)
                         : CardSymbols.drawMembers(seen))
-                .map(words -> new CardRow(card.state().over() ? "At the end" : "Now", Line.of(words)));
+                .map(words -> new CardRow(card.state().isOver() ? "At the end" : "Now", Line.of(words)));
     }
 
     private Optional<CardRow> latestRow() {
@@ -242,7 +242,7 @@ record CardSummaryRows(Card card) {
     /// Returns the run's last status, without the sentences that other rows have.
     private String latestStatus() {
         var words = card.last().replace(card.now().abort(), "");
-        return (card.state().underWay() ? IN_RISK.matcher(words).replaceAll("") : words)
+        return (card.state().isUnderWay() ? IN_RISK.matcher(words).replaceAll("") : words)
                 .replace(" Nothing was changed. Ask again for a new plan.", "")
                 .strip();
     }

@@ -153,7 +153,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     }
 
     private static List<DetailRow> buildDetails(Card card, List<CardRow> facts) {
-        if (card.state().over() && card.state() != RunState.FAILED) {
+        if (card.state().isOver() && card.state() != RunState.FAILED) {
             return List.of();
         }
         var plan = card.plan();

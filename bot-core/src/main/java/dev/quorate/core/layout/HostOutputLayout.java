@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.run.GapMarker;
+import dev.quorate.core.run.OutputGapMarker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class HostOutputLayout {
                 groupSimilar(some.stream().filter(HostOutputLayout::isError).toList());
         shown.addAll(errors.stream().limit(MOST_ERRORS).toList());
         var others = groupSimilar(some.reversed().stream()
-                        .filter(line -> !isError(line) && !GapMarker.is(line))
+                        .filter(line -> !isError(line) && !OutputGapMarker.isMarker(line))
                         .toList())
                 .reversed();
         var hasErrors = !errors.isEmpty();
@@ -94,7 +94,7 @@ public final class HostOutputLayout {
     /// Returns the remarks about missing output, which must be visible even if the lines around them are omitted.
     private static List<Line> gapMarkers(List<String> some) {
         return some.stream()
-                .filter(GapMarker::is)
+                .filter(OutputGapMarker::isMarker)
                 .limit(MOST_REMARKS)
                 .map(HostOutputLayout::withGutter)
                 .toList();
@@ -163,7 +163,7 @@ public final class HostOutputLayout {
     private static String fileName(Notice.HostLines about) {
         var host = new StringBuilder();
         about.host().value().chars().forEach(c -> host.append(c == ':' ? '-' : (char) c));
-        var way = about.mark().isBack() ? "-undo" : "";
+        var way = about.mark().isUndo() ? "-undo" : "";
         return "plan-" + about.plan() + "-step-" + about.mark().step() + way + "-" + host + ".log";
     }
 }

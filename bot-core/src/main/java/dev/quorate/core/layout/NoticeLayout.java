@@ -123,7 +123,7 @@ public final class NoticeLayout {
 
     /// The notice's state stands out where its text begins with it.
     private static Line withStateHeading(String text, RunState state) {
-        return Stream.of(state.word(), CardHeadline.stateLabel(state), "withdrawn", "aborted")
+        return Stream.of(state.label(), CardHeadline.stateLabel(state), "withdrawn", "aborted")
                 .map(word -> word + ":")
                 .filter(text::startsWith)
                 .findFirst()

@@ -121,10 +121,10 @@ public record PhaseRows(Card card) {
         if (card.state() == RunState.WAITING) {
             return StepStatus.PENDING;
         }
-        if (card.state().over() && number > card.verified() + 1) {
+        if (card.state().isOver() && number > card.verified() + 1) {
             return StepStatus.NOT_RUN;
         }
-        return card.mark().isBack() ? rollbackStatus(number) : forwardStatus(number);
+        return card.mark().isUndo() ? rollbackStatus(number) : forwardStatus(number);
     }
 
     private StepStatus forwardStatus(int number) {
@@ -144,11 +144,11 @@ public record PhaseRows(Card card) {
     }
 
     private StepStatus rollbackStatus(int number) {
-        if (number == card.mark().step() && card.state().underWay()) {
+        if (number == card.mark().step() && card.state().isUnderWay()) {
             return StepStatus.UNDOING;
         }
         if (number > card.verified()) {
-            return card.state().over() ? StepStatus.UNFINISHED : StepStatus.PENDING;
+            return card.state().isOver() ? StepStatus.UNFINISHED : StepStatus.PENDING;
         }
         var hasUndo = card.plan().step(number).undo() instanceof Undo.By;
         return number > card.mark().step() && hasUndo ? StepStatus.UNDONE : StepStatus.DONE;

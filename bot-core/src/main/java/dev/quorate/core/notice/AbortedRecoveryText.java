@@ -1,7 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -10,17 +10,17 @@ final class AbortedRecoveryText {
     private AbortedRecoveryText() {}
 
     /// Whether the run has started a member alone, or has tried to.
-    static boolean wasStartedAlone(Progress progress) {
+    static boolean wasStartedAlone(RunProgress progress) {
         return IntStream.rangeClosed(1, progress.begun())
                 .anyMatch(number -> asLoneStart(progress, number).isPresent());
     }
 
     /// Returns sentences with a leading space each, or an empty string unless the rollback has ended at the lone
     /// start.
-    static String of(Progress progress) {
+    static String of(RunProgress progress) {
         var number = progress.mark().step();
         if (number < 1
-                || !progress.stays(number)
+                || !progress.isRollbackLimit(number)
                 || asLoneStart(progress, number).isEmpty()) {
             return "";
         }
@@ -33,7 +33,7 @@ final class AbortedRecoveryText {
                 : " " + start.host() + " keeps running alone with all its data, without force-new-cluster.";
     }
 
-    private static Optional<Action.StartAlone> asLoneStart(Progress progress, int number) {
+    private static Optional<Action.StartAlone> asLoneStart(RunProgress progress, int number) {
         return progress.plan().step(number).action().as(Action.StartAlone.class);
     }
 }

@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,7 +67,7 @@ public record Card(
         return request.plan();
     }
 
-    public static Card of(Progress progress, Url via) {
+    public static Card of(RunProgress progress, Url via) {
         var request = progress.request();
         return new Card(
                 progress.run(),
@@ -76,7 +76,7 @@ public record Card(
                 progress.mark(),
                 progress.verified(),
                 progress.votes(),
-                progress.lastInOneLine(),
+                progress.statusInOneLine(),
                 progress.updated(),
                 Duration.between(request.plan().observedAt(), request.posted()),
                 via,

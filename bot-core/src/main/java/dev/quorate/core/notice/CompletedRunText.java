@@ -10,9 +10,9 @@ import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 public final class CompletedRunText {
     private CompletedRunText() {}
 
-    public static String describe(Progress progress, List<Entry> entries, Instant now) {
+    public static String describe(RunProgress progress, List<RunEntry> entries, Instant now) {
         var plan = progress.plan();
         var verified = entries.stream()
-                .map(Entry::event)
+                .map(RunEntry::event)
                 .filter(RunEvent.Verified.class::isInstance)
                 .map(RunEvent.Verified.class::cast)
                 .toList();

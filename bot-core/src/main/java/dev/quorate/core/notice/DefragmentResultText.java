@@ -3,7 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +19,7 @@ final class DefragmentResultText {
     }
 
     /// Returns a sentence for each member, each with a leading space.
-    static String of(Plan plan, List<Entry> entries) {
+    static String of(Plan plan, List<RunEntry> entries) {
         var text = new StringBuilder();
         Optional<Instant> begun = Optional.empty();
         Optional<Instant> confirmed = Optional.empty();
@@ -29,7 +29,7 @@ final class DefragmentResultText {
             } else if (entry.event() instanceof RunEvent.Acted) {
                 confirmed = Optional.of(entry.at());
             } else if (entry.event() instanceof RunEvent.Verified proven
-                    && !proven.mark().isBack()) {
+                    && !proven.mark().isUndo()) {
                 var one = plan.step(proven.mark().step()).action().as(Action.Defragment.class);
                 if (one.isPresent()) {
                     text.append(' ')

@@ -8,10 +8,10 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class EventNotices {
 
     /// `now` and `sealed` are the progress and the record's checkpoint after the event. `via` is the endpoint that the
     /// listed commands point at.
-    public static List<Notice> of(RunEvent event, Progress now, Url via, Checkpoint checkpoint) {
+    public static List<Notice> of(RunEvent event, RunProgress now, Url via, AuditCheckpoint checkpoint) {
         var notices = new ArrayList<>(threadNotices(event, now, checkpoint));
         if (!isHostOutput(event) && !(event instanceof RunEvent.VoteRefused)) {
             notices.add(new Notice.CardShown(Card.of(now, via)));
@@ -31,7 +31,7 @@ public final class EventNotices {
         return notices;
     }
 
-    private static List<Notice> threadNotices(RunEvent event, Progress now, Checkpoint checkpoint) {
+    private static List<Notice> threadNotices(RunEvent event, RunProgress now, AuditCheckpoint checkpoint) {
         return switch (event) {
             case RunEvent.Proposed _ -> List.of();
             case RunEvent.Voted(var vote) -> List.of(voteNotice(now, vote));
@@ -97,7 +97,7 @@ public final class EventNotices {
                                         + (isSavingSnapshot(now)
                                                 ? "I cancel the snapshot"
                                                 : "I finish the current step first")
-                                : now.state().word() + ": " + Vote.voterLabel(person, account)
+                                : now.state().label() + ": " + Vote.voterLabel(person, account)
                                         + " objects to continuing"));
             case RunEvent.Stopped(var left) ->
                 List.of(runNotice(now, "stopped: " + left + "\nSay `resume` or `abort`."));
@@ -118,54 +118,54 @@ public final class EventNotices {
             case RunEvent.Parked(var left) ->
                 List.of(runNotice(now, "paused: I am shutting down, and continue when I am back. " + left));
             case RunEvent.Recovered(var where) ->
-                List.of(runNotice(now, now.state().word() + ": " + where));
+                List.of(runNotice(now, now.state().label() + ": " + where));
             case RunEvent.Closed(_, var summary) ->
-                List.of(runNotice(now, now.word() + ": " + withCheckpoint(summary, checkpoint)));
+                List.of(runNotice(now, now.stateLabel() + ": " + withCheckpoint(summary, checkpoint)));
         };
     }
 
-    private static boolean isSavingSnapshot(Progress now) {
-        return now.phase() == Progress.Phase.INTENDED
+    private static boolean isSavingSnapshot(RunProgress now) {
+        return now.phase() == RunProgress.StepPhase.INTENDED
                 && now.plan().step(now.mark().step()).effects().pace() == Effects.Pace.DOWNLOADS_DATA;
     }
 
     /// Before the first change, one person's command may not be enough to continue.
-    private static String describeContinue(Progress now, String who, String does, String word) {
+    private static String describeContinue(RunProgress now, String who, String does, String word) {
         return now.state() == RunState.RUNNING
                 ? "running: " + who + does
-                : now.state().word() + ": " + who + " wants to continue. "
+                : now.state().label() + ": " + who + " wants to continue. "
                         + ApprovalEligibility.describeMissingConsent(now.request(), now.support()) + "\nTo agree, say `"
                         + word + "`.";
     }
 
     /// Adds the checkpoint, so that the chat keeps a copy that the record's owner cannot change. What is left to do
     /// stays at the end.
-    static String withCheckpoint(String summary, Checkpoint checkpoint) {
+    static String withCheckpoint(String summary, AuditCheckpoint checkpoint) {
         var parts = summary.split("\n", 2);
-        return checkpoint.equals(Checkpoint.EMPTY)
+        return checkpoint.equals(AuditCheckpoint.EMPTY)
                 ? summary
                 : Sentences.joinLines(
                         parts[0],
-                        "Checkpoint of the record: " + checkpoint.text() + ".",
+                        "Checkpoint of the record: " + checkpoint.toShortText() + ".",
                         parts.length > 1 ? parts[1] : "");
     }
 
     /// Returns one line with the record's checkpoint and the run that ended there. Empty while the run is open, and
     /// for a record without hashes.
-    public static Optional<String> checkpointLine(Progress now, Checkpoint checkpoint) {
-        if (!now.state().over() || checkpoint.equals(Checkpoint.EMPTY)) {
+    public static Optional<String> checkpointLine(RunProgress now, AuditCheckpoint checkpoint) {
+        if (!now.state().isOver() || checkpoint.equals(AuditCheckpoint.EMPTY)) {
             return Optional.empty();
         }
-        return Optional.of("checkpoint " + checkpoint.text() + " of the record: run " + now.run() + " on "
-                + now.plan().ask().cluster() + " " + now.word() + ", its event " + now.sequence());
+        return Optional.of("checkpoint " + checkpoint.toShortText() + " of the record: run " + now.run() + " on "
+                + now.plan().ask().cluster() + " " + now.stateLabel() + ", its event " + now.sequence());
     }
 
-    private static List<Notice> verifiedNotices(Progress now, RunEvent.Verified event) {
+    private static List<Notice> verifiedNotices(RunProgress now, RunEvent.Verified event) {
         var text = (event.already() ? "already done: " : "") + event.proof() + " ("
                 + event.evidence().line() + ")";
         var line = stepNotice(now, event.mark(), Notice.StepState.VERIFIED, text);
         var quiet =
-                !event.mark().isBack() && !now.plan().step(event.mark().step()).changes();
+                !event.mark().isUndo() && !now.plan().step(event.mark().step()).changes();
         return quiet
                 ? List.of(line)
                 : List.of(
@@ -206,12 +206,12 @@ public final class EventNotices {
         return event instanceof RunEvent.Heard || event instanceof RunEvent.Spilled;
     }
 
-    private static Notice.HostLines hostLines(Progress now, RunEvent.Heard output) {
+    private static Notice.HostLines hostLines(RunProgress now, RunEvent.Heard output) {
         return new Notice.HostLines(
                 now.run(), shortDigest(now), output.mark(), output.host(), unitName(now.plan()), output.lines());
     }
 
-    private static Notice voteNotice(Progress now, Vote vote) {
+    private static Notice voteNotice(RunProgress now, Vote vote) {
         var text = switch (vote) {
             case Vote.Yes yes -> yes.voterLabel() + " approved " + shortDigest(now);
             case Vote.No no -> no.voterLabel() + " denied " + shortDigest(now) + " because " + no.reason();
@@ -219,17 +219,17 @@ public final class EventNotices {
         return new Notice.VoteCast(now.run(), shortDigest(now), vote.person(), true, text);
     }
 
-    private static Notice runNotice(Progress now, String text) {
+    private static Notice runNotice(RunProgress now, String text) {
         return new Notice.RunChanged(now.run(), shortDigest(now), now.state(), text);
     }
 
-    private static Notice stepNotice(Progress now, Mark mark, Notice.StepState state, String text) {
+    private static Notice stepNotice(RunProgress now, Mark mark, Notice.StepState state, String text) {
         return new Notice.StepChanged(
                 now.run(),
                 shortDigest(now),
                 mark,
                 state,
-                statusSymbol(state) + " " + mark + " of " + now.steps() + ": " + text);
+                statusSymbol(state) + " " + mark + " of " + now.stepCount() + ": " + text);
     }
 
     private static String statusSymbol(Notice.StepState state) {
@@ -242,9 +242,9 @@ public final class EventNotices {
         };
     }
 
-    private static String stepTitle(Progress now, Mark mark) {
+    private static String stepTitle(RunProgress now, Mark mark) {
         var step = now.plan().step(mark.step());
-        return mark.isBack() ? step.undo().words() : step.title();
+        return mark.isUndo() ? step.undo().words() : step.title();
     }
 
     /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it. A halt that ends
@@ -264,25 +264,25 @@ public final class EventNotices {
         return plan.focus().stream().findFirst().map(focus -> focus.unit()).orElse("etcd");
     }
 
-    private static String shortDigest(Progress now) {
+    private static String shortDigest(RunProgress now) {
         return now.digest().brief();
     }
 
     /// Clamps the mark to the plan's steps: it can be past the last one, or before the first in a rollback.
-    private static Mark clampedMark(Progress now) {
+    private static Mark clampedMark(RunProgress now) {
         return new Mark(
-                Math.clamp(now.mark().step(), 1, now.steps()), now.mark().way());
+                Math.clamp(now.mark().step(), 1, now.stepCount()), now.mark().way());
     }
 
     /// One line for `status`.
-    public static String statusLine(Progress now) {
+    public static String statusLine(RunProgress now) {
         var plan = now.plan();
-        return now.digest().brief() + "  " + now.run() + "  " + now.word() + "  " + plan.title()
+        return now.digest().brief() + "  " + now.run() + "  " + now.stateLabel() + "  " + plan.title()
                 + "  asked by " + now.request().asker()
                 + (now.state() == RunState.WAITING
                         ? ", " + now.request().describeNeededVotes(now.votes()) + ", expires "
                                 + Utc.clock(now.request().expires())
-                        : ", " + clampedMark(now) + " of " + now.steps()
-                                + (now.last().isEmpty() ? "" : ": " + now.lastInOneLine()));
+                        : ", " + clampedMark(now) + " of " + now.stepCount()
+                                + (now.last().isEmpty() ? "" : ": " + now.statusInOneLine()));
     }
 }

@@ -9,7 +9,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,20 +25,21 @@ public final class HaltedRunText {
     private HaltedRunText() {}
 
     /// Describes the state between two steps, or at a failed step.
-    public static String of(Progress progress) {
-        if (!progress.touched()) {
+    public static String of(RunProgress progress) {
+        if (!progress.hasChangedAnything()) {
             return "Nothing has been changed.";
         }
-        var next = progress.mark().step() <= progress.steps() && progress.mark().step() >= 1
+        var next = progress.mark().step() <= progress.stepCount()
+                        && progress.mark().step() >= 1
                 ? " Next is " + progress.mark() + ": "
                         + progress.plan().step(progress.mark().step()).title() + "."
                 : "";
         return describeDoneSteps(progress) + describePointOfNoReturn(progress) + next;
     }
 
-    private static String describeDoneSteps(Progress progress) {
-        var standing = progress.standing();
-        var steps = progress.steps();
+    private static String describeDoneSteps(RunProgress progress) {
+        var standing = progress.stepsInEffect();
+        var steps = progress.stepCount();
         var done = switch (standing) {
             case 0 -> "None of the " + steps + " steps is done";
             case 1 -> "Step 1 of " + steps + " is done";
@@ -50,11 +51,11 @@ public final class HaltedRunText {
         return done + ". After the last step: " + ThreadNoticeFilter.describeQuorum(progress.quorum()) + ".";
     }
 
-    private static IntStream stepsLeftInPlace(Progress progress) {
+    private static IntStream stepsLeftInPlace(RunProgress progress) {
         return progress.left().stream().mapToInt(Integer::intValue).sorted();
     }
 
-    private static String listStepTitles(Progress progress, IntStream steps) {
+    private static String listStepTitles(RunProgress progress, IntStream steps) {
         var plan = progress.plan();
         return steps.mapToObj(
                         number -> "step " + number + " (" + plan.step(number).title() + ")")
@@ -62,7 +63,7 @@ public final class HaltedRunText {
     }
 
     /// Warns of what a masked kubelet costs while the run stands, with a leading space.
-    public static String warnOfStoppedKubelets(Progress progress) {
+    public static String warnOfStoppedKubelets(RunProgress progress) {
         var hosts = StoppedHostsText.hostsWithoutKubelet(progress);
         return hosts.isEmpty()
                 ? ""
@@ -72,18 +73,18 @@ public final class HaltedRunText {
     }
 
     /// Describes what `abort` would do at this point, with a leading space.
-    public static String describeAbort(Progress progress) {
-        if (!progress.mark().isBack()) {
+    public static String describeAbort(RunProgress progress) {
+        if (!progress.mark().isUndo()) {
             return describeFirstAbort(progress);
         }
-        return progress.phase() == Progress.Phase.UNTOUCHED
+        return progress.phase() == RunProgress.StepPhase.UNTOUCHED
                 ? " Another `abort` ends the run and leaves everything as it is."
                 : " `abort` skips this step and undoes the rest.";
     }
 
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
     /// is nothing to undo or the rollback is already under way.
-    public static String describeFirstAbort(Progress progress) {
+    public static String describeFirstAbort(RunProgress progress) {
         if (progress.plan().isPastRepair(progress.mark().step())) {
             return progress.plan()
                             .actionsOfType(Action.StartDependents.class)
@@ -92,7 +93,7 @@ public final class HaltedRunText {
                     ? " `abort` undoes nothing. It starts the dependent units that can start, and ends the run."
                     : " `abort` ends the run and leaves everything as it is.";
         }
-        for (var number = progress.mark().isBack() ? 0 : progress.backFrom(); number > 0; number--) {
+        for (var number = progress.mark().isUndo() ? 0 : progress.firstStepToUndo(); number > 0; number--) {
             switch (progress.plan().step(number).undo()) {
                 case Undo.By by -> {
                     return " `abort` will " + by.words() + "." + describeRollbackExtent(progress, number);
@@ -107,9 +108,9 @@ public final class HaltedRunText {
     }
 
     /// Says how far the rollback goes after its first step. It ends at the first step that has no undo.
-    private static String describeRollbackExtent(Progress progress, int first) {
+    private static String describeRollbackExtent(RunProgress progress, int first) {
         var plan = progress.plan();
-        var stays = IntStream.range(1, first).filter(progress::stays).max();
+        var stays = IntStream.range(1, first).filter(progress::isRollbackLimit).max();
         var last = IntStream.range(stays.orElse(0) + 1, first)
                 .filter(number -> plan.step(number).undo() instanceof Undo.By)
                 .min();
@@ -122,7 +123,7 @@ public final class HaltedRunText {
     }
 
     /// Returns what is left to do after an abort, in sentences with a leading space each.
-    public static String describeWorkAfterAbort(Progress progress) {
+    public static String describeWorkAfterAbort(RunProgress progress) {
         if (progress.plan().isLastComparison(progress.mark().step())) {
             return " Ask `health` to compare the data again.";
         }
@@ -131,7 +132,7 @@ public final class HaltedRunText {
     }
 
     /// Like `describeAfterAbort`, where the undo could not start etcd again on these hosts.
-    public static String describeAfterAbort(Progress progress, Set<Address> stopped) {
+    public static String describeAfterAbort(RunProgress progress, Set<Address> stopped) {
         if (stopped.isEmpty()) {
             return describeAfterAbort(progress);
         }
@@ -142,7 +143,7 @@ public final class HaltedRunText {
     }
 
     /// Describes the state after every reversible step was either undone or deliberately left in place.
-    public static String describeAfterAbort(Progress progress) {
+    public static String describeAfterAbort(RunProgress progress) {
         if (progress.plan().isLastComparison(progress.mark().step())) {
             return "All changes of this plan are done and stay. I could not confirm that the voters hold the same"
                     + " data.";
@@ -150,7 +151,7 @@ public final class HaltedRunText {
         if (progress.plan().isPastRepair(progress.mark().step())) {
             return "All changes to the cluster are done and stay.";
         }
-        if (DefragmentResultText.appliesTo(progress.plan()) && progress.touched()) {
+        if (DefragmentResultText.appliesTo(progress.plan()) && progress.hasChangedAnything()) {
             return "What was compacted or defragmented stays so. A defragmentation that has begun goes on until etcd"
                     + " has finished it.";
         }
@@ -177,7 +178,7 @@ public final class HaltedRunText {
     }
 
     /// Lists the hosts of a joint start, which has no undo. Other plans start only what they have stopped or added.
-    private static String hostsLeftRunning(Progress progress) {
+    private static String hostsLeftRunning(RunProgress progress) {
         var plan = progress.plan();
         return plan.steps().stream()
                 .limit(plan.makesItAnew() ? 0 : progress.verified())
@@ -187,7 +188,7 @@ public final class HaltedRunText {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String hostsLeftRenewed(Progress progress) {
+    private static String hostsLeftRenewed(RunProgress progress) {
         return progress.plan().steps().stream()
                 .limit(progress.verified())
                 .filter(step -> step.undo() instanceof Undo.NotNeeded)
@@ -196,7 +197,7 @@ public final class HaltedRunText {
                 .collect(Collectors.joining(", "));
     }
 
-    private static List<Integer> keptSteps(Progress progress) {
+    private static List<Integer> keptSteps(RunProgress progress) {
         var plan = progress.plan();
         return IntStream.concat(
                         IntStream.rangeClosed(1, Math.max(0, progress.mark().step())), stepsLeftInPlace(progress))
@@ -206,10 +207,10 @@ public final class HaltedRunText {
     }
 
     /// Names each step, except for a long run of steps that the plan meant to stay.
-    private static String describeNotUndone(Progress progress) {
+    private static String describeNotUndone(RunProgress progress) {
         var kept = keptSteps(progress);
         var last = progress.mark().step();
-        if (kept.size() <= MOST_NAMED || last < 1 || !progress.stays(last)) {
+        if (kept.size() <= MOST_NAMED || last < 1 || !progress.isRollbackLimit(last)) {
             return " Not undone: " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + ".";
         }
         return " Steps 1 to " + last + " were not undone."
@@ -239,12 +240,12 @@ public final class HaltedRunText {
                 .collect(Collectors.joining());
     }
 
-    private static String describeUndoneRest(Progress progress) {
+    private static String describeUndoneRest(RunProgress progress) {
         return progress.begun() > progress.mark().step() ? " The other steps were undone." : "";
     }
 
-    private static String describePointOfNoReturn(Progress progress) {
-        var passed = progress.pointsPassed();
+    private static String describePointOfNoReturn(RunProgress progress) {
+        var passed = progress.passedPointsOfNoReturn();
         return passed.isEmpty()
                 ? ""
                 : " Step " + passed.getFirst() + " cannot be undone: "
@@ -254,7 +255,7 @@ public final class HaltedRunText {
     }
 
     /// Returns what a restarted bot reports about a run that it finds open.
-    public static String describeOpenRun(Progress progress) {
+    public static String describeOpenRun(RunProgress progress) {
         return switch (progress.state()) {
             case WAITING ->
                 "The plan still waits. It " + progress.request().describeNeededVotes(progress.votes()) + ".";
@@ -267,7 +268,7 @@ public final class HaltedRunText {
         };
     }
 
-    private static String describePhase(Progress.Phase phase) {
+    private static String describePhase(RunProgress.StepPhase phase) {
         return switch (phase) {
             case UNTOUCHED -> "had not begun";
             case INTENDED, UNKNOWN -> "had begun, with an unknown outcome";

@@ -3,7 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +17,7 @@ public final class HistoryText {
     private HistoryText() {}
 
     /// - `all`: how many runs of the cluster the record has
-    public static String of(ClusterName cluster, List<IncidentSummary> incidents, List<Progress> newest, int all) {
+    public static String of(ClusterName cluster, List<IncidentSummary> incidents, List<RunProgress> newest, int all) {
         if (incidents.isEmpty()) {
             return describePlans(cluster, newest, all);
         }
@@ -28,14 +28,14 @@ public final class HistoryText {
         return String.join("\n", lines) + "\n\n" + describePlans(cluster, newest, all);
     }
 
-    private static String describePlans(ClusterName cluster, List<Progress> newest, int all) {
+    private static String describePlans(ClusterName cluster, List<RunProgress> newest, int all) {
         if (newest.isEmpty()) {
             return "Nobody has asked me for a plan on " + cluster + " yet.";
         }
         var lines = new ArrayList<>(List.of("Plans on " + cluster + ", the newest first"
                 + (all > newest.size() ? " (" + newest.size() + " of " + all + "):" : ":")));
         for (var run : newest) {
-            lines.add(Utc.day(run.request().posted()) + "  " + run.digest().brief() + "  " + run.word() + "  "
+            lines.add(Utc.day(run.request().posted()) + "  " + run.digest().brief() + "  " + run.stateLabel() + "  "
                     + run.plan().title());
             lines.add("  asked by " + run.request().asker() + describeVotes(run));
         }
@@ -44,7 +44,7 @@ public final class HistoryText {
         return String.join("\n", lines);
     }
 
-    static String describeVotes(Progress run) {
+    static String describeVotes(RunProgress run) {
         var approvers = Vote.approvals(run.votes()).stream()
                 .map(Vote::voterLabel)
                 .distinct()

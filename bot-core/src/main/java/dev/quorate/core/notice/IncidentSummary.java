@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /// An incident in words, for `history`, `briefingText` and the post-mortem.
 ///
 /// - `runs`: those of its plans that can be read
-public record IncidentSummary(Incident incident, List<Progress> runs) {
+public record IncidentSummary(Incident incident, List<RunProgress> runs) {
 
     /// A fault that comes and goes can have many causes and plans. The timeline has them all.
     private static final int MOST_NAMED = 5;
@@ -104,12 +104,12 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
         return incident.plans().stream()
                 .map(plan -> plan.plan() + " \"" + plan.title() + "\", asked by " + plan.asker()
                         + runOf(plan)
-                                .map(run -> HistoryText.describeVotes(run) + ": " + run.word())
+                                .map(run -> HistoryText.describeVotes(run) + ": " + run.stateLabel())
                                 .orElse(""))
                 .toList();
     }
 
-    private Optional<Progress> runOf(IncidentEvent.PlanAsked plan) {
+    private Optional<RunProgress> runOf(IncidentEvent.PlanAsked plan) {
         return runs.stream().filter(run -> run.run().equals(plan.run())).findFirst();
     }
 

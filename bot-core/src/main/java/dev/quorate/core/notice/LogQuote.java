@@ -3,9 +3,9 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.OutputGapMarker;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +22,9 @@ public final class LogQuote {
     private LogQuote() {}
 
     /// Quotes from the journal lines that the run has received during this step, as a sentence with a leading space.
-    public static Optional<String> quoteFromRun(List<Entry> entries, Mark mark) {
+    public static Optional<String> quoteFromRun(List<RunEntry> entries, Mark mark) {
         var heard = entries.stream()
-                .map(Entry::event)
+                .map(RunEntry::event)
                 .map(event -> event instanceof RunEvent.Spilled(var last, _) ? last : event)
                 .flatMap(event ->
                         event instanceof RunEvent.Heard lines && lines.mark().equals(mark)
@@ -51,8 +51,9 @@ public final class LogQuote {
     }
 
     static Optional<String> quoteFatalLine(Address host, List<String> lines) {
-        return FatalLine.orError(
-                        lines.stream().filter(line -> !GapMarker.is(line)).toList())
+        return FatalLine.orError(lines.stream()
+                        .filter(line -> !OutputGapMarker.isMarker(line))
+                        .toList())
                 .map(line -> " The log on " + host + " says: \"" + sanitize(extractMessage(line)) + "\".");
     }
 

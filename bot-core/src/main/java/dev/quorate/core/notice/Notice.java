@@ -113,7 +113,7 @@ public sealed interface Notice {
 
         /// Returns the latest lines below a line with the total count, for outputs that can only show lines.
         public HostLines toHostLines() {
-            var lines = new ArrayList<>(List.of(slice.words()));
+            var lines = new ArrayList<>(List.of(slice.describe()));
             lines.addAll(last.lines());
             return new HostLines(last.run(), last.plan(), last.mark(), last.host(), last.unit(), lines);
         }

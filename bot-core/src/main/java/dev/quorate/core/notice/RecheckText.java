@@ -3,9 +3,9 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.run.Drift;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.run.StateDrift;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -13,9 +13,9 @@ import java.time.Instant;
 public final class RecheckText {
     private RecheckText() {}
 
-    public static String of(Progress run, ClusterState seen, Instant now) {
+    public static String of(RunProgress run, ClusterState seen, Instant now) {
         var plan = run.plan();
-        var strange = Drift.of(run, seen.fingerprint());
+        var strange = StateDrift.findBlocking(run, seen.fingerprint());
         var age = Duration.between(plan.observedAt(), now);
         var evidence =
                 "I checked at " + Utc.clock(seen.at()) + ". The plan is " + Amounts.duration(age.withNanos(0)) + " old"
@@ -29,8 +29,8 @@ public final class RecheckText {
                         + ". " + evidence + " " + describeConsequence(run);
     }
 
-    private static String describeConsequence(Progress run) {
-        return run.touched()
+    private static String describeConsequence(RunProgress run) {
+        return run.hasChangedAnything()
                 ? "Unless that changes, the run stops before its next step."
                 : "It will not run, so ask again for a new plan.";
     }

@@ -3,9 +3,9 @@ package dev.quorate.core.notice;
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,23 +17,23 @@ import java.util.stream.Collectors;
 public final class RunBriefingText {
     private RunBriefingText() {}
 
-    public static String of(Progress run, List<Entry> entries) {
+    public static String of(RunProgress run, List<RunEntry> entries) {
         var plan = run.plan();
         var lines = new ArrayList<String>();
-        lines.add("plan " + plan.digest() + " - " + plan.title() + " - " + run.word() + " - run " + run.run());
+        lines.add("plan " + plan.digest() + " - " + plan.title() + " - " + run.stateLabel() + " - run " + run.run());
         lines.add("asked by " + run.request().asker()
                 + plan.ask().reason().map(why -> " because " + why).orElse("") + describeVotes(run));
         plan.denials().forEach(denial -> lines.add("denied before: " + denial));
         lines.add("seen: " + describeLastQuorum(run, entries));
         addStepLines(run, lines);
         if (!run.last().isEmpty()) {
-            lines.add("last: " + run.lastInOneLine());
+            lines.add("last: " + run.statusInOneLine());
         }
         lines.add("next: " + describeNextCommand(run));
         return String.join("\n", lines);
     }
 
-    private static String describeVotes(Progress run) {
+    private static String describeVotes(RunProgress run) {
         var by = run.votes().stream()
                 .map(vote -> switch (vote) {
                     case Vote.Yes yes -> "approved by " + yes.person();
@@ -44,7 +44,7 @@ public final class RunBriefingText {
     }
 
     /// Returns the quorum of the latest verification, or else the one that the plan was made from.
-    private static String describeLastQuorum(Progress run, List<Entry> entries) {
+    private static String describeLastQuorum(RunProgress run, List<RunEntry> entries) {
         var quorum = lastVerification(entries)
                 .map(RunEvent.Verified::quorum)
                 .orElseGet(run.plan().forecast()::first);
@@ -52,20 +52,20 @@ public final class RunBriefingText {
     }
 
     /// Returns when that quorum was seen.
-    public static Instant lastObservedAt(Progress run, List<Entry> entries) {
+    public static Instant lastObservedAt(RunProgress run, List<RunEntry> entries) {
         return lastVerification(entries).map(proof -> proof.evidence().at()).orElseGet(run.plan()::observedAt);
     }
 
-    private static Optional<RunEvent.Verified> lastVerification(List<Entry> entries) {
+    private static Optional<RunEvent.Verified> lastVerification(List<RunEntry> entries) {
         return entries.reversed().stream()
-                .map(Entry::event)
+                .map(RunEntry::event)
                 .filter(RunEvent.Verified.class::isInstance)
                 .map(RunEvent.Verified.class::cast)
                 .findFirst();
     }
 
-    private static void addStepLines(Progress run, List<String> lines) {
-        for (var number = 1; number <= run.steps(); number++) {
+    private static void addStepLines(RunProgress run, List<String> lines) {
+        for (var number = 1; number <= run.stepCount(); number++) {
             lines.add(String.format(
                     Locale.ROOT,
                     "%-8s%2d %s",
@@ -75,17 +75,17 @@ public final class RunBriefingText {
         }
     }
 
-    private static String stepStatus(Progress run, int number) {
-        if (run.state().underWay() && run.mark().step() == number) {
-            return run.mark().isBack() ? "undoing" : "now";
+    private static String stepStatus(RunProgress run, int number) {
+        if (run.state().isUnderWay() && run.mark().step() == number) {
+            return run.mark().isUndo() ? "undoing" : "now";
         }
         if (number > run.verified()) {
-            return run.state().over() ? "not run" : "pending";
+            return run.state().isOver() ? "not run" : "pending";
         }
-        return run.mark().isBack() && number > run.mark().step() && !run.left().contains(number) ? "undone" : "done";
+        return run.mark().isUndo() && number > run.mark().step() && !run.left().contains(number) ? "undone" : "done";
     }
 
-    private static String describeNextCommand(Progress run) {
+    private static String describeNextCommand(RunProgress run) {
         var plan = run.digest().brief();
         return switch (run.state()) {
             case WAITING ->

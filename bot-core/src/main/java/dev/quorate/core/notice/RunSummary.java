@@ -3,7 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The key facts of a run, for the end of its thread and the top of its exported record.
-public record RunSummary(Progress run) {
+public record RunSummary(RunProgress run) {
     /// Up to 0.2.0 a summary was one line, in which the step times stood before what was left to do.
     private static final Pattern END_OF_RESULT = Pattern.compile("\n| Approval to here: [^)]*\\)\\.");
 
@@ -52,7 +52,7 @@ public record RunSummary(Progress run) {
         var result = run.state() == RunState.DONE && !DefragmentResultText.appliesTo(run.plan())
                 ? run.quorum().words() + "."
                 : splitLastStatus().getFirst();
-        return (result.isEmpty() ? run.word() : result) + describeSnapshots();
+        return (result.isEmpty() ? run.stateLabel() : result) + describeSnapshots();
     }
 
     private String describeSnapshots() {
@@ -65,7 +65,7 @@ public record RunSummary(Progress run) {
 
     /// The last status on record, split into what happened and what is left to do, if they say that.
     private List<String> splitLastStatus() {
-        return run.state().over() ? List.of(END_OF_RESULT.split(run.last(), 2)) : List.of(run.lastInOneLine());
+        return run.state().isOver() ? List.of(END_OF_RESULT.split(run.last(), 2)) : List.of(run.statusInOneLine());
     }
 
     public String describeDuration() {
@@ -88,7 +88,7 @@ public record RunSummary(Progress run) {
             return Optional.empty();
         }
         return Optional.of(
-                run.state().over()
+                run.state().isOver()
                         ? "The repair was not finished. Ask `health`."
                         : "The run is not over. Ask `status`.");
     }

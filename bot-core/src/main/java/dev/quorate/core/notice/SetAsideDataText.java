@@ -8,7 +8,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class SetAsideDataText {
 
     /// Returns sentences for the final message, each with a leading space. Leaves out hosts that had no log, and data
     /// that was put back.
-    public static String of(Plan plan, List<Entry> entries) {
+    public static String of(Plan plan, List<RunEntry> entries) {
         var extents = new HashMap<Integer, String>();
         var proven = new TreeSet<Integer>();
         for (var entry : entries) {
@@ -58,9 +58,9 @@ public final class SetAsideDataText {
                 notes.stream().filter(note -> note.startsWith(EXTENT)).forEach(note -> extents.put(mark.step(), note));
             } else if (entry.event() instanceof RunEvent.Verified verified) {
                 var number = verified.mark().step();
-                if (!verified.mark().isBack() && !verified.already()) {
+                if (!verified.mark().isUndo() && !verified.already()) {
                     proven.add(number);
-                } else if (verified.mark().isBack()
+                } else if (verified.mark().isUndo()
                         && restoresData(plan.step(number).undo())) {
                     proven.remove(number);
                 }

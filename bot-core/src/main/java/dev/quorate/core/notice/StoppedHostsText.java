@@ -13,7 +13,7 @@ import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// Finds the hosts where an aborted run leaves etcd stopped although the plan would have left it running, and
 /// describes how to continue on each.
 final class StoppedHostsText {
-    private final Progress progress;
+    private final RunProgress progress;
     private final Plan plan;
     private final Set<Address> masked = new HashSet<>();
     private final Set<Address> disabled = new HashSet<>();
@@ -34,7 +34,7 @@ final class StoppedHostsText {
     /// The hosts whose data directory contains `member`.
     private final Set<Address> holding = new HashSet<>();
 
-    private StoppedHostsText(Progress progress) {
+    private StoppedHostsText(RunProgress progress) {
         this.progress = progress;
         this.plan = progress.plan();
         plan.focus().stream()
@@ -44,7 +44,7 @@ final class StoppedHostsText {
     }
 
     /// Returns whole sentences, each with a leading space, or an empty string if no host is held down.
-    static String describe(Progress progress) {
+    static String describe(RunProgress progress) {
         var end = new StoppedHostsText(progress);
         end.plan.steps().forEach(step -> end.applyAction(step.action()));
         var now = new StoppedHostsText(progress);
@@ -56,7 +56,7 @@ final class StoppedHostsText {
     }
 
     /// Returns the hosts where the run has stopped kubelet and not started it again.
-    static List<Address> hostsWithoutKubelet(Progress progress) {
+    static List<Address> hostsWithoutKubelet(RunProgress progress) {
         var now = new StoppedHostsText(progress);
         now.replaySteps();
         return now.plan.focus().stream()
@@ -111,7 +111,7 @@ final class StoppedHostsText {
 
     /// Whether the run has removed the host's member, and has not brought a new one.
     private boolean isLeftOut(Address host) {
-        return progress.mark().isBack()
+        return progress.mark().isUndo()
                 && !isMember(host)
                 && plan.start().seats().stream().anyMatch(seat -> isAt(seat, host))
                 && findMemberName(host).isPresent();
@@ -142,7 +142,7 @@ final class StoppedHostsText {
     }
 
     /// Says what a kubelet that stays stopped costs. Where etcd is no member, kubelet can run without it.
-    static String describeStoppedKubelets(Progress progress) {
+    static String describeStoppedKubelets(RunProgress progress) {
         var now = new StoppedHostsText(progress);
         var alone = " To start it without etcd, type there `mv -b " + Container.MANIFEST + " " + Container.PARKED + "; "
                 + Mask.lift(Container.KUBELET) + "; systemctl start " + Container.KUBELET + "`.";

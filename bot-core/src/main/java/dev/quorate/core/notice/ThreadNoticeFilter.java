@@ -2,10 +2,10 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.function.Function;
@@ -17,7 +17,8 @@ public final class ThreadNoticeFilter {
     private ThreadNoticeFilter() {}
 
     /// `told` is every notice of the event.
-    public static List<Notice> select(RunEvent event, Progress before, Progress now, String chat, List<Notice> told) {
+    public static List<Notice> select(
+            RunEvent event, RunProgress before, RunProgress now, String chat, List<Notice> told) {
         var lines = told.stream()
                 .filter(notice -> !(notice instanceof Notice.CardShown))
                 .toList();
@@ -65,7 +66,7 @@ public final class ThreadNoticeFilter {
     /// Returns all that is `told`, each line of the run with what a thread shows in its place. Votes stay as they are,
     /// because they answer whoever typed them. The end keeps its checkpoint, since a terminal gets no file.
     public static List<Notice> abridge(
-            RunEvent event, Progress before, Progress now, Checkpoint checkpoint, List<Notice> told) {
+            RunEvent event, RunProgress before, RunProgress now, AuditCheckpoint checkpoint, List<Notice> told) {
         var thread = select(event, before, now, "", told);
         Function<Notice, String> brief = line ->
                 event instanceof RunEvent.Closed ? EventNotices.withCheckpoint(line.text(), checkpoint) : line.text();
@@ -82,17 +83,17 @@ public final class ThreadNoticeFilter {
                 .toList();
     }
 
-    private static List<Notice> verifiedNotices(Mark mark, Progress before, Progress now) {
+    private static List<Notice> verifiedNotices(Mark mark, RunProgress before, RunProgress now) {
         var step = now.plan().step(mark.step());
-        var forGood = step.pointOfNoReturn() && !mark.isBack();
+        var forGood = step.pointOfNoReturn() && !mark.isUndo();
         return forGood || !describeQuorum(before.quorum()).equals(describeQuorum(now.quorum()))
                 ? List.of(new Notice.StepChanged(
                         now.run(),
                         now.digest().brief(),
                         mark,
                         Notice.StepState.VERIFIED,
-                        mark + " of " + now.steps() + ": "
-                                + (mark.isBack() ? step.undo().words() : step.title())
+                        mark + " of " + now.stepCount() + ": "
+                                + (mark.isUndo() ? step.undo().words() : step.title())
                                 + (forGood ? " (cannot be undone)" : "") + ". Now " + describeQuorum(now.quorum())
                                 + "."))
                 : List.of();
@@ -109,25 +110,25 @@ public final class ThreadNoticeFilter {
                         : "can lose " + quorum.failureTolerance());
     }
 
-    private static String summarizeRun(Progress now) {
+    private static String summarizeRun(RunProgress now) {
         if (now.state() == RunState.EXPIRED
                 && !now.updated().isBefore(now.request().posted())) {
             return "expired: it was not approved in time, and nothing was changed.";
         }
         if (now.state() != RunState.DONE && now.state() != RunState.FAILED) {
-            return now.word() + ": " + now.last();
+            return now.stateLabel() + ": " + now.last();
         }
         var end = new RunSummary(now);
         var facts = end.facts();
         return Sentences.joinLines(
-                now.word() + ": " + now.plan().title() + ", in " + end.describeDuration() + ". Approved by "
+                now.stateLabel() + ": " + now.plan().title() + ", in " + end.describeDuration() + ". Approved by "
                         + end.approvers() + ". Asked by " + Sentences.withFullStop(facts.getOrDefault("Asked by", "")),
                 "Before: " + facts.get("Before") + ".",
                 "Result: " + facts.get("Result"),
                 end.findRemainingWork().orElse(""));
     }
 
-    private static List<Notice> runNotice(Progress now, String text) {
+    private static List<Notice> runNotice(RunProgress now, String text) {
         return List.of(new Notice.RunChanged(now.run(), now.digest().brief(), now.state(), text));
     }
 }

@@ -16,7 +16,7 @@ final class AltText {
         var words = new StringBuilder("Quorum of " + timeline.plan().ask().cluster() + " through run "
                 + timeline.progress().run() + ", plan "
                 + timeline.plan().digest().brief() + ", "
-                + timeline.progress().word() + ".");
+                + timeline.progress().stateLabel() + ".");
         for (var column : timeline.columns()) {
             var sentence = " " + describeColumn(timeline, column);
             if (words.length() + sentence.length() > LONGEST - 21) {

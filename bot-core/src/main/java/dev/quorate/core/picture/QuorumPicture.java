@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.picture.TimelineLane.Segment;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class QuorumPicture {
     }
 
     /// `entries` are those of one run, from its proposal on.
-    public static PngImage of(List<Entry> entries) {
+    public static PngImage of(List<RunEntry> entries) {
         var timeline = RunTimeline.of(entries);
         return new PngImage(
                 PngEncoder.encode(drawTimeline(timeline)),
@@ -57,7 +57,7 @@ public final class QuorumPicture {
                 "quorum-" + timeline.progress().run() + ".png");
     }
 
-    public static TimelineLayout sketch(List<Entry> entries) {
+    public static TimelineLayout sketch(List<RunEntry> entries) {
         var picture = new QuorumPicture(RunTimeline.of(entries));
         return new TimelineLayout(
                 picture.lanes(), picture.axis.ticks(), MARGIN, WIDTH - MARGIN + GAP, AltText.of(picture.timeline));
@@ -115,7 +115,7 @@ public final class QuorumPicture {
                 title.truncate(CardHeadline.capitalize(timeline.plan().title()), room),
                 title,
                 INK);
-        var about = CardHeadline.capitalize(progress.word()) + " after "
+        var about = CardHeadline.capitalize(progress.stateLabel()) + " after "
                 + Amounts.roughly(Duration.between(axis.from(), progress.updated())) + ", begun "
                 + Utc.clock(axis.from());
         canvas.drawText(MARGIN, MARGIN + title.height() + 6, text.truncate(about, room), text, FAINT);

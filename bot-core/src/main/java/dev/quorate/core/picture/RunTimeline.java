@@ -1,9 +1,9 @@
 package dev.quorate.core.picture;
 
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,21 +12,21 @@ import java.util.TreeSet;
 /// The observations of a run, from its approval to its end.
 ///
 /// - `rows`: the host and port of everything that was ever a member
-record RunTimeline(Progress progress, List<TimelinePoint> moments, List<String> rows) {
+record RunTimeline(RunProgress progress, List<TimelinePoint> moments, List<String> rows) {
     RunTimeline {
         moments = List.copyOf(moments);
         rows = List.copyOf(rows);
     }
 
-    static RunTimeline of(List<Entry> entries) {
-        var progress = Progress.of(entries);
+    static RunTimeline of(List<RunEntry> entries) {
+        var progress = RunProgress.of(entries);
         var plan = progress.plan();
         var began = progress.permitted().equals(Instant.EPOCH) ? plan.observedAt() : progress.permitted();
         var moments = new ArrayList<TimelinePoint>();
         moments.add(new TimelinePoint(0, began, plan.fingerprint(), TimelinePoint.countQuorum(plan.fingerprint())));
         for (var entry : entries) {
             if (entry.event() instanceof RunEvent.Verified(var mark, _, _, var seen, var quorum, _)) {
-                moments.add(new TimelinePoint(mark.isBack() ? -mark.step() : mark.step(), entry.at(), seen, quorum));
+                moments.add(new TimelinePoint(mark.isUndo() ? -mark.step() : mark.step(), entry.at(), seen, quorum));
             }
         }
         var rows = new TreeSet<String>();

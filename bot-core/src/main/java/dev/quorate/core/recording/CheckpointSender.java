@@ -4,9 +4,9 @@ import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.Outbox;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.util.List;
 
 /// Sends the audit record's checkpoint to the witnesses when a run ends. The outbox entries for their rooms are
@@ -15,24 +15,24 @@ import java.util.List;
 public record CheckpointSender(CheckpointRecipients witness, Notifier notifier) {
 
     /// Returns the notices for this checkpoint; none while the run continues.
-    List<Notice> createNotices(Progress now, Checkpoint sealed) {
+    List<Notice> createNotices(RunProgress now, AuditCheckpoint sealed) {
         return EventNotices.checkpointLine(now, sealed).stream()
                 .map(line -> (Notice) new Notice.Answered(line))
                 .toList();
     }
 
-    List<Outbox.Outgoing> outboxEntries(Progress run, List<Notice> notices) {
+    List<Outbox.Outgoing> outboxEntries(RunProgress run, List<Notice> notices) {
         return notifier.outboxEntries(recipientPlaces(run), notices);
     }
 
     /// Called once these notices are recorded.
-    void sendRecorded(Progress run, List<Notice> notices) {
+    void sendRecorded(RunProgress run, List<Notice> notices) {
         notifier.sendRecorded(recipientPlaces(run), notices);
         notices.forEach(notice -> witness.log().accept(notice.text()));
     }
 
     /// A console that shows the run gets the checkpoint in the run's last line.
-    private List<Place> recipientPlaces(Progress run) {
+    private List<Place> recipientPlaces(RunProgress run) {
         var shown =
                 run.places().stream().filter(notifier::isLive).map(Place::room).toList();
         return witness.rooms().stream()

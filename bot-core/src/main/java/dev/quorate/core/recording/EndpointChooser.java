@@ -7,9 +7,9 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,12 +45,12 @@ public final class EndpointChooser {
 
     /// Returns the notices for an event. `now` and `sealed` are the progress and the audit record including that
     /// event.
-    List<Notice> createNotices(RunEvent event, Progress now, Checkpoint sealed) {
+    List<Notice> createNotices(RunEvent event, RunProgress now, AuditCheckpoint sealed) {
         return EventNotices.of(event, now, chooseEndpoint(now), sealed);
     }
 
     /// The endpoint that a person would point etcdctl at: the first that is not on a host being worked on.
-    public Url chooseEndpoint(Progress progress) {
+    public Url chooseEndpoint(RunProgress progress) {
         var plan = progress.plan();
         return Optional.ofNullable(choices.get(plan.ask().cluster()))
                 .map(choice -> choice.apply(plan))

@@ -57,7 +57,7 @@ public final class LineageReader {
 
     private PastRun readRun(RunId run) {
         var past = Optional.ofNullable(over.get(run)).orElseGet(() -> PastRun.of(audit.entries(run)));
-        if (past.state().over()) {
+        if (past.state().isOver()) {
             over.put(run, past);
         }
         return past;

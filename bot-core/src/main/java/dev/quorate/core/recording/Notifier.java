@@ -10,7 +10,7 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class Notifier {
     }
 
     /// Checks whether the run's lines are seen at this place. A script reads only its thread; people read their room.
-    public boolean showsRun(Progress run, Place place) {
+    public boolean showsRun(RunProgress run, Place place) {
         return run.places().stream()
                 .anyMatch(shown ->
                         isLive(place) ? shown.equals(place) : shown.room().equals(place.room()));
@@ -109,7 +109,7 @@ public final class Notifier {
 
     /// Returns why the whole plan cannot be read in this chat; empty if it can. If the run is not shown in this chat,
     /// any chat that shows it will do. May take seconds.
-    public Optional<String> whyPlanUnreadable(Progress run, String chat) {
+    public Optional<String> whyPlanUnreadable(RunProgress run, String chat) {
         var reasons = new ArrayList<String>();
         for (var place : run.placeIn(chat).map(List::of).orElseGet(run::places)) {
             var shown = chats.get(place.chat());
@@ -123,13 +123,13 @@ public final class Notifier {
     }
 
     /// Checks whether this chat has ever shown the whole plan. If the run is not shown there, any chat will do.
-    public boolean hasShownPlan(Progress run, String chat) {
+    public boolean hasShownPlan(RunProgress run, String chat) {
         return run.placeIn(chat).map(List::of).orElseGet(run::places).stream()
                 .flatMap(place -> chatAt(place).stream())
                 .anyMatch(shown -> shown.showsWholePlan(run.run()));
     }
 
-    private static Optional<String> whyPlanUnreadable(ChatPort chat, Progress run) {
+    private static Optional<String> whyPlanUnreadable(ChatPort chat, RunProgress run) {
         try {
             return chat.whyPlanUnreadable(run.run());
         } catch (RuntimeException e) {

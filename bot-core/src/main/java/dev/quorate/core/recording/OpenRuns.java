@@ -5,9 +5,9 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.plan.Risk;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.Set;
@@ -30,11 +30,11 @@ public final class OpenRuns {
     }
 
     /// For a run that is about to halt.
-    public static OpenRun asHalted(Progress run, boolean retryCanWork, RunRecorder recorder) {
+    public static OpenRun asHalted(RunProgress run, boolean retryCanWork, RunRecorder recorder) {
         return toOpenRun(run, haltedState(run, retryCanWork, recorder), "");
     }
 
-    private static OpenRun toOpenRun(Progress run, OpenRun.State state, String failure) {
+    private static OpenRun toOpenRun(RunProgress run, OpenRun.State state, String failure) {
         var plan = run.plan();
         var hosts = plan.steps().stream()
                 .limit(run.begun())
@@ -45,16 +45,16 @@ public final class OpenRuns {
                 run.digest().brief(),
                 plan.title(),
                 state,
-                run.mark() + " of " + run.steps(),
+                run.mark() + " of " + run.stepCount(),
                 run.updated(),
                 hosts,
                 run.choices().isEmpty() ? "" : HaltedRunText.describeAbort(run).strip(),
-                Set.copyOf(run.started().keySet()),
+                Set.copyOf(run.startedHosts().keySet()),
                 failure);
     }
 
     /// A halt has its cause in its first line.
-    private static String failureLine(Progress run, RunRecorder recorder) {
+    private static String failureLine(RunProgress run, RunRecorder recorder) {
         return run.state() != RunState.NEEDS_PERSON
                 ? ""
                 : recorder.eventsNewestFirst(run.run())
@@ -64,7 +64,7 @@ public final class OpenRuns {
                         .orElse("");
     }
 
-    private static OpenRun.State stateOf(Progress run, RunRecorder recorder) {
+    private static OpenRun.State stateOf(RunProgress run, RunRecorder recorder) {
         return switch (run.state()) {
             case WAITING, DONE, FAILED, DENIED, EXPIRED, VOID -> OpenRun.State.WAITING;
             case RUNNING, PAUSED -> OpenRun.State.RUNNING;
@@ -73,13 +73,13 @@ public final class OpenRuns {
         };
     }
 
-    private static OpenRun.State haltedState(Progress run, boolean retryCanWork, RunRecorder recorder) {
+    private static OpenRun.State haltedState(RunProgress run, boolean retryCanWork, RunRecorder recorder) {
         if (!retryCanWork) {
             return OpenRun.State.STUCK;
         }
-        var events = recorder.entries(run.run()).stream().map(Entry::event).toList();
+        var events = recorder.entries(run.run()).stream().map(RunEntry::event).toList();
         // An undo is one try as a whole, since what stops one of its steps mostly stops the next.
-        var sinceProgress = run.mark().isBack()
+        var sinceProgress = run.mark().isUndo()
                 ? events.stream().dropWhile(event -> !(event instanceof RunEvent.AbortAsked))
                 : events.reversed().stream().takeWhile(event -> !(event instanceof RunEvent.Verified));
         var wasRetried = sinceProgress.anyMatch(RunEvent.RetryAsked.class::isInstance);

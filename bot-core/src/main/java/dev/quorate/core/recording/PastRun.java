@@ -14,8 +14,8 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
 import java.util.List;
@@ -58,11 +58,11 @@ record PastRun(
         RESTORE
     }
 
-    static PastRun of(List<Entry> entries) {
+    static PastRun of(List<RunEntry> entries) {
         if (entries.isEmpty()) {
             throw new AuditRecord.StoreException("the record has nothing of a run that it lists");
         }
-        var run = Progress.of(entries);
+        var run = RunProgress.of(entries);
         var plan = run.plan();
         var kind = classify(plan);
         return new PastRun(
@@ -75,10 +75,10 @@ record PastRun(
                         .findFirst()
                         .filter(_ -> kind == Kind.RESTORE),
                 run.state(),
-                run.touched(),
-                run.pointsPassed().stream().anyMatch(step -> step <= run.verified())
+                run.hasChangedAnything(),
+                run.passedPointsOfNoReturn().stream().anyMatch(step -> step <= run.verified())
                         || (kind == Kind.RESTORE && leavesMajorityStarted(run)),
-                kind == Kind.RESTORE && !run.touched() ? 0 : highestRevision(plan),
+                kind == Kind.RESTORE && !run.hasChangedAnything() ? 0 : highestRevision(plan),
                 gaveBackServingCluster(run) ? List.of() : affectedHosts(run),
                 plan.leftToJoin(),
                 plan.ask().runbook().startsWith("replace-"),
@@ -87,7 +87,7 @@ record PastRun(
 
     /// A host that is gone has no focus, but a plan that has removed its member has dealt with it. A plan that only
     /// removes a learner cleans up after an unfinished one, and leaves open what becomes of the host.
-    private static List<Address> affectedHosts(Progress run) {
+    private static List<Address> affectedHosts(RunProgress run) {
         var plan = run.plan();
         var removed = plan.actionsOfType(Action.RemoveMember.class)
                 .filter(_ -> run.state() == RunState.DONE)
@@ -108,18 +108,18 @@ record PastRun(
     }
 
     /// Only the restore of a cluster that serves begins with a snapshot.
-    private static boolean gaveBackServingCluster(Progress run) {
+    private static boolean gaveBackServingCluster(RunProgress run) {
         var plan = run.plan();
         return plan.makesItAnew()
                 && plan.step(1).effects().pace() == Effects.Pace.DOWNLOADS_DATA
                 && run.state() == RunState.FAILED
-                && run.mark().isBack()
+                && run.mark().isUndo()
                 && run.left().isEmpty()
                 && !leavesMajorityStarted(run);
     }
 
     /// A restore that was given up is not undone once its members may have elected a leader.
-    private static boolean leavesMajorityStarted(Progress run) {
+    private static boolean leavesMajorityStarted(RunProgress run) {
         var plan = run.plan();
         var starts = IntStream.rangeClosed(1, plan.steps().size())
                 .filter(number -> plan.step(number).effects().starts().isPresent())
@@ -128,7 +128,7 @@ record PastRun(
         var standing = starts.stream()
                 .filter(number -> number <= run.mark().step() || run.left().contains(number))
                 .count();
-        return run.state() == RunState.FAILED && run.mark().isBack() && 2 * standing > starts.size();
+        return run.state() == RunState.FAILED && run.mark().isUndo() && 2 * standing > starts.size();
     }
 
     /// `quiet` is on record without an observation.
@@ -185,7 +185,7 @@ record PastRun(
                 .orElse(0);
     }
 
-    private static RecordedSnapshotUses findSnapshotUses(Progress run, Kind kind) {
+    private static RecordedSnapshotUses findSnapshotUses(RunProgress run, Kind kind) {
         var plan = run.plan();
         var purpose = kind == Kind.RESTORE
                 ? Provenance.Purpose.BEFORE_RESTORE

@@ -1,6 +1,6 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +8,7 @@ import java.util.Map;
 /// The runs of all clusters, for metrics.
 ///
 /// - `closed`: how many have ended in each way since this engine was made
-public record RunActivity(List<Progress> open, Map<RunState, Long> closed) {
+public record RunActivity(List<RunProgress> open, Map<RunState, Long> closed) {
 
     public RunActivity {
         open = List.copyOf(open);

@@ -7,11 +7,11 @@ import dev.quorate.core.notice.ThreadNoticeFilter;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -48,7 +48,7 @@ public final class RunRecorder {
     private final Clock clock;
     private final LineageReader lineages;
     /// Written under the lock only.
-    private final Map<RunId, Progress> open = new ConcurrentSkipListMap<>();
+    private final Map<RunId, RunProgress> open = new ConcurrentSkipListMap<>();
 
     /// Runs whose last append failed, possibly after it took effect, so the event may or may not be recorded. They are
     /// reread before anything else is decided.
@@ -56,7 +56,7 @@ public final class RunRecorder {
 
     private final Map<RunState, Long> closed = new ConcurrentHashMap<>();
 
-    private volatile Consumer<Progress> onProposed = _ -> {};
+    private volatile Consumer<RunProgress> onProposed = _ -> {};
 
     public RunRecorder(
             AuditRecord audit,
@@ -73,24 +73,24 @@ public final class RunRecorder {
     }
 
     /// `listener` gets each new run once it is recorded. It runs under the lock.
-    public void onProposed(Consumer<Progress> listener) {
+    public void onProposed(Consumer<RunProgress> listener) {
         onProposed = listener;
     }
 
     /// Reads what was open when the bot went down.
-    public synchronized Collection<Progress> loadOpenRuns() {
+    public synchronized Collection<RunProgress> loadOpenRuns() {
         open.clear();
         doubtful.clear();
-        audit.openRuns().forEach(run -> open.put(run, Progress.of(audit.entries(run))));
+        audit.openRuns().forEach(run -> open.put(run, RunProgress.of(audit.entries(run))));
         return List.copyOf(open.values());
     }
 
-    public synchronized Progress propose(Request request, Place place, List<Place> mirrors) {
+    public synchronized RunProgress propose(Request request, Place place, List<Place> mirrors) {
         var plan = request.plan();
         var run =
                 new RunId(STAMP.format(plan.observedAt()) + "-" + plan.digest().brief());
-        var entry = new Entry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
-        var proposed = writeAndNotify(entry, Progress.of(List.of(entry)));
+        var entry = new RunEntry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
+        var proposed = writeAndNotify(entry, RunProgress.of(List.of(entry)));
         onProposed.accept(proposed);
         return proposed;
     }
@@ -101,16 +101,16 @@ public final class RunRecorder {
                 STAMP.format(request.posted()) + "-" + request.plan().digest().brief());
         var proposal = audit.append(run, 0, clock.now(), new RunEvent.Proposed(request, place));
         audit.append(run, 1, clock.now(), new RunEvent.Closed(RunState.DONE, summary));
-        onProposed.accept(Progress.of(List.of(proposal)));
+        onProposed.accept(RunProgress.of(List.of(proposal)));
     }
 
-    public synchronized Progress append(RunId run, RunEvent event) {
+    public synchronized RunProgress append(RunId run, RunEvent event) {
         var before = progress(run);
-        if (before.state().over()) {
+        if (before.state().isOver()) {
             throw new IllegalStateException("run " + run + " is over; nothing can happen to it any more");
         }
-        var entry = new Entry(run, before.sequence() + 1, clock.now(), event);
-        return writeAndNotify(entry, before.with(entry));
+        var entry = new RunEntry(run, before.sequence() + 1, clock.now(), event);
+        return writeAndNotify(entry, before.withEntry(entry));
     }
 
     /// Appends the intention to do a step. Returns false instead if somebody has said `stop`.
@@ -123,11 +123,11 @@ public final class RunRecorder {
     }
 
     /// Appends an event for a person's command. Returns empty if the run has ended in the meantime.
-    public synchronized Optional<Progress> appendIfOpen(RunId run, RunEvent event) {
-        return progress(run).state().over() ? Optional.empty() : Optional.of(append(run, event));
+    public synchronized Optional<RunProgress> appendIfOpen(RunId run, RunEvent event) {
+        return progress(run).state().isOver() ? Optional.empty() : Optional.of(append(run, event));
     }
 
-    private Progress writeAndNotify(Entry entry, Progress after) {
+    private RunProgress writeAndNotify(RunEntry entry, RunProgress after) {
         var notified = new ArrayList<Notice>();
         var attested = new ArrayList<Notice>();
         doubtful.add(entry.run());
@@ -153,8 +153,8 @@ public final class RunRecorder {
         return after;
     }
 
-    private void updateCache(Progress now) {
-        if (now.state().over()) {
+    private void updateCache(RunProgress now) {
+        if (now.state().isOver()) {
             open.remove(now.run());
             closed.merge(now.state(), 1L, Long::sum);
         } else {
@@ -170,7 +170,7 @@ public final class RunRecorder {
             if (entries.isEmpty()) {
                 dropLostRun(run);
             } else {
-                updateCache(Progress.of(entries));
+                updateCache(RunProgress.of(entries));
             }
             doubtful.remove(run);
         }
@@ -187,32 +187,32 @@ public final class RunRecorder {
         });
     }
 
-    public synchronized Progress progress(RunId run) {
+    public synchronized RunProgress progress(RunId run) {
         rereadUncertainRuns();
         return Optional.ofNullable(open.get(run)).orElseGet(() -> read(run));
     }
 
-    private Progress read(RunId run) {
+    private RunProgress read(RunId run) {
         var entries = audit.entries(run);
         if (entries.isEmpty()) {
             throw new AuditRecord.StoreException("the record has nothing of run " + run + " any more");
         }
-        return Progress.of(entries);
+        return RunProgress.of(entries);
     }
 
-    public synchronized List<Progress> openRuns() {
+    public synchronized List<RunProgress> openRuns() {
         rereadUncertainRuns();
         return List.copyOf(open.values());
     }
 
-    public synchronized List<Progress> openRuns(ClusterName cluster) {
+    public synchronized List<RunProgress> openRuns(ClusterName cluster) {
         return openRuns().stream()
                 .filter(run -> run.plan().ask().cluster().equals(cluster))
                 .toList();
     }
 
     /// Returns the open runs whose plan's digest begins with this word, or whose id equals it.
-    public synchronized List<Progress> findOpenRuns(String word) {
+    public synchronized List<RunProgress> findOpenRuns(String word) {
         return openRuns().stream()
                 .filter(run ->
                         run.digest().startsWith(word) || run.run().value().equals(word))
@@ -220,14 +220,14 @@ public final class RunRecorder {
     }
 
     /// Finds runs of these clusters only.
-    public List<Progress> findOpenRuns(String word, Collection<ClusterName> clusters) {
+    public List<RunProgress> findOpenRuns(String word, Collection<ClusterName> clusters) {
         return findOpenRuns(word).stream()
                 .filter(progress -> clusters.contains(progress.plan().ask().cluster()))
                 .toList();
     }
 
     /// Returns the newest run of these clusters, open or not, whose plan's digest has this prefix.
-    public Optional<Progress> findNewestRun(String digest, Collection<ClusterName> clusters) {
+    public Optional<RunProgress> findNewestRun(String digest, Collection<ClusterName> clusters) {
         var brief = "-" + digest.substring(0, Math.min(8, digest.length()));
         return clusters.stream()
                 .flatMap(cluster -> audit.runs(cluster).stream())
@@ -253,12 +253,12 @@ public final class RunRecorder {
                 .ifPresent(known -> known.places().forEach(place -> notifier.reportFailure(place, run.value(), text)));
     }
 
-    public List<Entry> entries(RunId run) {
+    public List<RunEntry> entries(RunId run) {
         return audit.entries(run);
     }
 
     public Stream<RunEvent> eventsNewestFirst(RunId run) {
-        return entries(run).reversed().stream().map(Entry::event);
+        return entries(run).reversed().stream().map(RunEntry::event);
     }
 
     public AuditRecord auditRecord() {

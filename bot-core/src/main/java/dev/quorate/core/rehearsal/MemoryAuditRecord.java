@@ -5,8 +5,8 @@ import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -17,7 +17,7 @@ import java.util.Map;
 
 /// An in-memory record with the same guarantees as the real one, except durability.
 public final class MemoryAuditRecord implements AuditRecord {
-    private final Map<RunId, List<Entry>> runs = new LinkedHashMap<>();
+    private final Map<RunId, List<RunEntry>> runs = new LinkedHashMap<>();
 
     private final MemoryOutbox outbox = new MemoryOutbox();
     private final MemoryInbox inbox = new MemoryInbox();
@@ -30,22 +30,23 @@ public final class MemoryAuditRecord implements AuditRecord {
     }
 
     @Override
-    public synchronized Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
+    public synchronized RunEntry append(
+            RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         var entries = runs.getOrDefault(run, List.of());
         if (entries.size() != after) {
             throw new StoreException("run " + run + " has " + entries.size() + " events; event " + (after + 1)
                     + " cannot be the next one");
         }
-        var entry = new Entry(run, after + 1, at, event);
+        var entry = new RunEntry(run, after + 1, at, event);
         var more = new ArrayList<>(entries);
         more.add(entry);
         runs.put(run, List.copyOf(more));
-        outbox.put(at, outboxEntries.createFor(Checkpoint.EMPTY));
+        outbox.put(at, outboxEntries.createFor(AuditCheckpoint.EMPTY));
         return entry;
     }
 
     @Override
-    public synchronized List<Entry> entries(RunId run) {
+    public synchronized List<RunEntry> entries(RunId run) {
         return runs.getOrDefault(run, List.of());
     }
 

@@ -15,12 +15,12 @@ public record Mark(int step, Way way) {
         return new Mark(step, Way.BACK);
     }
 
-    public boolean isBack() {
+    public boolean isUndo() {
         return way == Way.BACK;
     }
 
     @Override
     public String toString() {
-        return isBack() ? "undo of step " + step : "step " + step;
+        return isUndo() ? "undo of step " + step : "step " + step;
     }
 }

@@ -23,7 +23,7 @@ public enum RunState {
     /// The cluster is not in the state that the plan was made for.
     VOID;
 
-    public boolean over() {
+    public boolean isOver() {
         return switch (this) {
             case WAITING, RUNNING, PAUSED, NEEDS_PERSON, STOPPED -> false;
             case DONE, FAILED, DENIED, EXPIRED, VOID -> true;
@@ -31,25 +31,25 @@ public enum RunState {
     }
 
     /// Whether the run is permitted and not over, and so holds the cluster's lock.
-    public boolean underWay() {
+    public boolean isUnderWay() {
         return this == RUNNING || this == PAUSED || this == NEEDS_PERSON || this == STOPPED;
     }
 
-    public String word() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /// Like `word`, and tells an aborted run from a failed one, and a withdrawn plan from a denied one.
     public String labelFor(Mark mark, List<Vote> votes) {
-        if (this == FAILED && mark.isBack()) {
+        if (this == FAILED && mark.isUndo()) {
             return "aborted";
         }
-        return this == DENIED && Vote.findDenial(votes).isEmpty() ? "withdrawn" : word();
+        return this == DENIED && Vote.findDenial(votes).isEmpty() ? "withdrawn" : label();
     }
 
     public static RunState of(String word) {
         return Arrays.stream(values())
-                .filter(state -> state.word().equals(word))
+                .filter(state -> state.label().equals(word))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no state of a run: " + word));
     }

@@ -12,20 +12,20 @@ public record Slice(String file, long begin, long end, long lines, long left, St
     }
 
     /// Returns the number of lines received from the host, kept or not.
-    public long received() {
+    public long receivedLines() {
         return lines + left;
     }
 
     /// For people who read only the record, or only a terminal.
-    public String words() {
+    public String describe() {
         var kept = lines == 0
                 ? ""
                 : "[" + lines + " lines are in the file " + file + " of the bot's folder host-logs, from byte " + begin
                         + " to " + end + ", SHA-256 " + sha256 + "]";
-        return left == 0 ? kept : (kept + (kept.isEmpty() ? "" : " ") + notKept());
+        return left == 0 ? kept : (kept + (kept.isEmpty() ? "" : " ") + describeDropped());
     }
 
-    public String notKept() {
+    public String describeDropped() {
         return "[" + left + " lines came faster or more than could be kept; read them on the host]";
     }
 }

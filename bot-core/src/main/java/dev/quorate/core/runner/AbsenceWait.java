@@ -3,8 +3,8 @@ package dev.quorate.core.runner;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.run.Absence;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.AbsenceFinder;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -34,11 +34,11 @@ final class AbsenceWait {
 
     /// Checks whether a step that cannot go on after this observation is worth waiting for. The way back does not
     /// wait.
-    boolean shouldWait(Progress run, ClusterState seen) {
-        if (run.mark().isBack()) {
+    boolean shouldWait(RunProgress run, ClusterState seen) {
+        if (run.mark().isUndo()) {
             return false;
         }
-        var absent = Absence.in(run, seen);
+        var absent = AbsenceFinder.findMissing(run, seen);
         var isNews = named.addAll(absent);
         if (wait.isEmpty() && !absent.isEmpty()) {
             named.retainAll(absent);
@@ -52,8 +52,8 @@ final class AbsenceWait {
     }
 
     /// Whether every observation has missed the quorum for the whole time.
-    boolean isQuorumOverdue(Progress run, ClusterState seen) {
-        withoutQuorum = Absence.in(run, seen).contains(Absence.QUORUM)
+    boolean isQuorumOverdue(RunProgress run, ClusterState seen) {
+        withoutQuorum = AbsenceFinder.findMissing(run, seen).contains(AbsenceFinder.QUORUM)
                 ? withoutQuorum.or(() -> Optional.of(new PollTimer(clock, RETURN)))
                 : Optional.empty();
         return withoutQuorum.filter(time -> !time.hasTimeLeft()).isPresent();
@@ -71,10 +71,10 @@ final class AbsenceWait {
     }
 
     /// Ends the wait once a step is proven with a quorum and everybody there.
-    void onStepVerified(Progress run, ClusterState seen) {
+    void onStepVerified(RunProgress run, ClusterState seen) {
         withoutQuorum = Optional.empty();
         wait = wait.filter(time -> time.hasTimeLeft()
                 && !(seen.health() instanceof ClusterHealth.Clear
-                        && Absence.in(run, seen).isEmpty()));
+                        && AbsenceFinder.findMissing(run, seen).isEmpty()));
     }
 }

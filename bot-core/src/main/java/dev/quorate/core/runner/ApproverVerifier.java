@@ -11,7 +11,7 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,12 +62,13 @@ public record ApproverVerifier(People people, Notifier notifier) {
     }
 
     /// Returns one sentence on why this run cannot continue. `rooms` are those of its cluster. May take seconds.
-    Optional<String> findObjection(Progress run, List<String> rooms) {
-        return ApprovalEligibility.checkSupport(run.request(), run.support(), run.touched(), collectFacts(run, rooms));
+    Optional<String> findObjection(RunProgress run, List<String> rooms) {
+        return ApprovalEligibility.checkSupport(
+                run.request(), run.support(), run.hasChangedAnything(), collectFacts(run, rooms));
     }
 
     /// Returns current facts about a plan's supporters. After the first change, the plan need not be readable.
-    private ConsentFacts collectFacts(Progress run, List<String> rooms) {
+    private ConsentFacts collectFacts(RunProgress run, List<String> rooms) {
         var voters = new HashMap<String, AccountStatus>();
         var chats = new HashSet<String>();
         run.support().people().forEach((person, words) -> {
@@ -80,14 +81,14 @@ public record ApproverVerifier(People people, Notifier notifier) {
         return new ConsentFacts(lookUpAsker(run, rooms, chats), voters);
     }
 
-    private AccountStatus lookUpVoter(Progress run, People.Account account, List<String> rooms) {
+    private AccountStatus lookUpVoter(RunProgress run, People.Account account, List<String> rooms) {
         var person = people.findByAccount(account);
         return person.isEmpty()
                 ? AccountStatus.NOBODY
                 : new AccountStatus(
                         person,
                         currentRefusal(run, account, rooms),
-                        run.touched()
+                        run.hasChangedAnything()
                                 ? Optional.empty()
                                 : notifier.chatForAccounts(account.chat())
                                         .flatMap(chat -> notifier.whyPlanUnreadable(run, chat.chat())));
@@ -95,7 +96,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
 
     /// Returns the facts for a vote: everything about the voter, and only what the configuration knows about the
     /// others. So a chat that is down does not block a vote from another chat.
-    public ConsentFacts collectFacts(Progress run, List<String> rooms, IncomingMessage incoming) {
+    public ConsentFacts collectFacts(RunProgress run, List<String> rooms, IncomingMessage incoming) {
         var voters = new HashMap<>(configuredFacts(run).voters());
         voters.put(
                 incoming.account().toString(),
@@ -122,7 +123,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
     }
 
     /// Returns only what the configuration knows. The configuration is read at startup.
-    public ConsentFacts configuredFacts(Progress run) {
+    public ConsentFacts configuredFacts(RunProgress run) {
         var voters = new HashMap<String, AccountStatus>();
         run.votes()
                 .forEach(vote -> voters.put(
@@ -136,12 +137,12 @@ public record ApproverVerifier(People people, Notifier notifier) {
 
     /// The asker was looked up when they asked. They are looked up again only if their chat is among `chats`, which
     /// are queried for somebody else anyway.
-    private AccountStatus lookUpAsker(Progress run, List<String> rooms, Set<String> chats) {
+    private AccountStatus lookUpAsker(RunProgress run, List<String> rooms, Set<String> chats) {
         var person = currentAsker(run.request());
         var accounts = run.request().origin().accounts().stream()
                 .map(People.Account::of)
                 .toList();
-        if (person.isEmpty() || accounts.isEmpty() || run.touched()) {
+        if (person.isEmpty() || accounts.isEmpty() || run.hasChangedAnything()) {
             return withoutLookup(person);
         }
         var asked = accounts.getFirst();
@@ -155,7 +156,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
     }
 
     /// Returns why the asker's last command has lapsed: root gave it on their behalf and may not do so any more.
-    private Optional<Refusal> findLapsedCommand(Progress run) {
+    private Optional<Refusal> findLapsedCommand(RunProgress run) {
         var asker = run.request().asker();
         return Optional.ofNullable(run.support().people().get(asker))
                 .filter(account -> !account.isEmpty())
@@ -168,7 +169,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
                         "Ask for a new plan."));
     }
 
-    private boolean hasSeenPlan(Progress run, People.Account account) {
+    private boolean hasSeenPlan(RunProgress run, People.Account account) {
         return notifier.chatForAccounts(account.chat())
                 .filter(chat -> notifier.hasShownPlan(run, chat.chat()))
                 .isPresent();
@@ -189,7 +190,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
 
     /// Checks the account in its own chat, wherever the run was asked for. Uses the room that shows the run in that
     /// chat, or else a room of its cluster.
-    private Optional<Refusal> currentRefusal(Progress run, People.Account account, List<String> rooms) {
+    private Optional<Refusal> currentRefusal(RunProgress run, People.Account account, List<String> rooms) {
         var chat = notifier.chatForAccounts(account.chat()).map(ChatPort::chat);
         var there = chat.flatMap(name -> run.placeIn(name)
                 .or(() -> rooms.stream()

@@ -12,8 +12,8 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 ///
 /// - `mayAct`: false if the run is to leave everything as it is
 record DependentUnitRestorer(
-        Progress progress,
+        RunProgress progress,
         BooleanSupplier mayAct,
         RunRecorder recorder,
         RunObserver observer,
@@ -38,7 +38,7 @@ record DependentUnitRestorer(
     /// Returns what came of it, in sentences with a leading space each.
     String restore() throws InterruptedException {
         var words = new StringBuilder();
-        for (var number = progress.verified() + 1; number <= progress.steps(); number++) {
+        for (var number = progress.verified() + 1; number <= progress.stepCount(); number++) {
             var start = plan().step(number)
                     .action()
                     .as(Action.StartDependents.class)

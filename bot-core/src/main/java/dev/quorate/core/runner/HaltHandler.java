@@ -26,12 +26,12 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Absence;
-import dev.quorate.core.run.Drift;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.AbsenceFinder;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.run.StateDrift;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -54,7 +54,7 @@ record HaltHandler(
     static final RunEvent TAKEN_BACK = new RunEvent.AbortAsked("Quorate");
 
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
-    boolean onStepFailed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
+    boolean onStepFailed(RunProgress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
         if (meetsSkippedObstacle(progress, seen) || isRefusedLikeASkippedUndo(progress)) {
             recorder.append(run, new RunEvent.Skipped(progress.mark()));
             return true;
@@ -74,13 +74,13 @@ record HaltHandler(
     /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not
     /// asked again for each step that fails for the same reason. Only a step of the risk DISASTER works without a
     /// quorum.
-    private boolean meetsSkippedObstacle(Progress progress, ClusterState seen) {
+    private boolean meetsSkippedObstacle(RunProgress progress, ClusterState seen) {
         var plan = progress.plan();
         var step = plan.step(progress.mark().step());
         var host = step.effects().host();
         var canSpareMember = seen.health() instanceof ClusterHealth.Clear clear
                 && clear.quorum().failureTolerance() > 0;
-        return progress.mark().isBack()
+        return progress.mark().isUndo()
                 && progress.left().stream()
                         .map(plan::step)
                         .anyMatch(skipped ->
@@ -93,12 +93,12 @@ record HaltHandler(
     }
 
     /// Several steps may have the same undo, such as the removal of the member that they added, started and promoted.
-    private boolean isRefusedLikeASkippedUndo(Progress progress) {
-        return progress.mark().isBack()
+    private boolean isRefusedLikeASkippedUndo(RunProgress progress) {
+        return progress.mark().isUndo()
                 && wasRefusedUntried()
                 && recorder.entries(run).stream()
                         .anyMatch(entry -> entry.event() instanceof RunEvent.Failed(var at, var why, _)
-                                && at.isBack()
+                                && at.isUndo()
                                 && progress.left().contains(at.step())
                                 && why.equals(progress.last()));
     }
@@ -112,12 +112,12 @@ record HaltHandler(
                 .noneMatch(RunEvent.Intended.class::isInstance);
     }
 
-    boolean onDrift(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)
+    boolean onDrift(RunProgress progress, ClusterState seen, List<Fingerprint.Difference> strange)
             throws InterruptedException {
-        if (Drift.isQuorumBack(strange)
-                && progress.touched()
-                && !progress.mark().isBack()
-                && progress.pointsPassed().isEmpty()) {
+        if (StateDrift.isQuorumBack(strange)
+                && progress.hasChangedAnything()
+                && !progress.mark().isUndo()
+                && progress.passedPointsOfNoReturn().isEmpty()) {
             if (wasBotRestarted()) {
                 // A person may have done the rest by hand, or the bot itself in a part of the audit record that is
                 // lost. An undo would then stop a working cluster and set its data aside.
@@ -136,15 +136,15 @@ record HaltHandler(
             return abortRun();
         }
 
-        var hasFallenBack = Drift.hasRemovedMemberBack(progress, strange);
+        var hasFallenBack = StateDrift.hasRemovedMemberBack(progress, strange);
         var why = "The cluster changed after the plan was made: " + DriftText.of(strange, progress.baseline()) + "."
                 + (hasFallenBack ? " The member that I removed is listed again, so the others have lost data." : "")
                 + describeUnreached(progress, seen)
                 + LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)).orElse("");
-        if (!progress.touched()) {
+        if (!progress.hasChangedAnything()) {
             return halt(progress, why);
         }
-        var retryCanWork = !Drift.isForGood(strange) && !hasFallenBack;
+        var retryCanWork = !StateDrift.isPermanent(strange) && !hasFallenBack;
         return handOver(
                 Sentences.joinLines(why, HaltedRunText.of(progress)),
                 retryCanWork,
@@ -159,15 +159,15 @@ record HaltHandler(
     }
 
     /// Before anything was changed the plan is simply void; later a person has to decide.
-    boolean halt(Progress progress, String why) {
-        return progress.touched()
+    boolean halt(RunProgress progress, String why) {
+        return progress.hasChangedAnything()
                 ? handOver(Sentences.joinLines(why, HaltedRunText.of(progress)))
                 : voidPlan(why + " Nothing was changed. Ask again for a new plan.");
     }
 
     /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is
     /// left out if it is the command that every halt ends with.
-    private String diagnose(Progress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
+    private String diagnose(RunProgress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
         var halting = OpenRuns.asHalted(progress, retryCanWork, recorder);
         // The advisor gets the stored data and the past that `diagnose` has too.
         var read = new Observer(clock)
@@ -232,20 +232,20 @@ record HaltHandler(
 
     /// Returns the hosts whose logs may explain the halt: those of members that have gone silent, then the step's own.
     /// A masked unit was stopped by us, so its log is about the time before.
-    private static List<Address> suspectHosts(Progress progress, ClusterState seen) {
-        var absent = Absence.in(progress, seen);
+    private static List<Address> suspectHosts(RunProgress progress, ClusterState seen) {
+        var absent = AbsenceFinder.findMissing(progress, seen);
         var plan = progress.plan();
         var own = plan.focusOf(plan.step(progress.mark().step())).stream().map(focus -> focus.address());
         var silent = seen.hosts().stream()
                 .map(HostView::address)
-                .filter(host -> absent.contains(host.value()) || absent.contains(Absence.QUORUM));
+                .filter(host -> absent.contains(host.value()) || absent.contains(AbsenceFinder.QUORUM));
         return Stream.concat(silent, own)
                 .filter(host -> seen.unit(host).filter(unit -> !unit.masked()).isPresent())
                 .toList();
     }
 
-    private static String describeUnreached(Progress progress, ClusterState seen) {
-        var absent = Absence.in(progress, seen);
+    private static String describeUnreached(RunProgress progress, ClusterState seen) {
+        var absent = AbsenceFinder.findMissing(progress, seen);
         return seen.hosts().stream()
                 .filter(host -> absent.contains(host.address().value()))
                 .map(host -> host instanceof HostView.Unreached gone ? " " + gone.why() + "." : "")

@@ -2,7 +2,7 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.HostOutputSpool;
-import dev.quorate.core.run.GapMarker;
+import dev.quorate.core.run.OutputGapMarker;
 import dev.quorate.core.run.Slice;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -39,7 +39,7 @@ final class JournalOverflow implements AutoCloseable {
         last.addLast(escaped);
         if (last.size() > SHOWN) {
             var hidden = last.removeFirst();
-            if (GapMarker.is(hidden) && remarks.size() < MOST_REMARKS) {
+            if (OutputGapMarker.isMarker(hidden) && remarks.size() < MOST_REMARKS) {
                 remarks.add(hidden);
             }
         }

@@ -30,7 +30,7 @@ final class JournalRecorder implements AutoCloseable {
     /// Starts listening if the action starts a unit; at most once per step.
     void startFollowing(Mark mark, Action action) {
         var effects = action.effects();
-        if (!mark.isBack() && effects.starts().isPresent() && listening.isEmpty()) {
+        if (!mark.isUndo() && effects.starts().isPresent() && listening.isEmpty()) {
             followed = effects.host();
             errors = new PublishErrorAnnotator();
             listening = Optional.of(new JournalBatcher(

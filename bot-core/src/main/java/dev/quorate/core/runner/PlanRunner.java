@@ -15,10 +15,10 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Next;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.NextRunAction;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.util.Optional;
 import java.util.Set;
@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Executes one permitted plan: asks `Next` what to do, and does it, until the run is over or waits for a person.
-/// Cannot be created without a Permit.
+/// Executes one permitted plan: asks `NextRunAction` what to do, and does it, until the run is over or waits for a
+/// person. Cannot be created without a Permit.
 final class PlanRunner {
     private static final Logger LOG = LoggerFactory.getLogger(PlanRunner.class);
 
@@ -87,8 +87,8 @@ final class PlanRunner {
 
     /// Checks the approvers again, whether the run got here by a vote, a command or after a crash. Giving up and
     /// leaving everything as it is needs no approval.
-    private boolean passesApproverCheck(Progress progress) {
-        var objection = Next.of(progress) instanceof Next.GiveUp
+    private boolean passesApproverCheck(RunProgress progress) {
+        var objection = NextRunAction.of(progress) instanceof NextRunAction.EndRollback
                 ? Optional.<String>empty()
                 : approvers.findObjection(progress, cluster.inventory().rooms());
         objection.ifPresent(why -> haltOrVoid(progress, why));
@@ -96,8 +96,8 @@ final class PlanRunner {
         return objection.isEmpty();
     }
 
-    private void haltOrVoid(Progress progress, String why) {
-        if (!progress.touched()) {
+    private void haltOrVoid(RunProgress progress, String why) {
+        if (!progress.hasChangedAnything()) {
             closeRun(RunState.VOID, why + " Nothing was changed. Ask again for a new plan.");
         } else {
             var _ = halts.handOver(Sentences.joinLines(why, HaltedRunText.of(progress)));
@@ -105,27 +105,27 @@ final class PlanRunner {
     }
 
     /// Repeats the check right before the first change, if anything has happened since execution began.
-    private boolean mayBegin(Progress progress, Mark mark) {
-        return mark.isBack()
-                || !progress.changesFirst(mark)
+    private boolean mayBegin(RunProgress progress, Mark mark) {
+        return mark.isUndo()
+                || !progress.isFirstChange(mark)
                 || progress.sequence() == passed
                 || passesApproverCheck(progress);
     }
 
-    private boolean continueRun(Progress progress, boolean isRetry) throws InterruptedException {
+    private boolean continueRun(RunProgress progress, boolean isRetry) throws InterruptedException {
         if (!permit.digest().equals(progress.digest())) {
             throw new IllegalStateException("the permit is for another plan");
         }
-        var next = Next.of(progress);
+        var next = NextRunAction.of(progress);
         if (goingDown.getAsBoolean() && !isIdle(next)) {
             parkForShutdown();
             return false;
         }
         return switch (next) {
-            case Next.Begin(var mark) -> mayBegin(progress, mark) && steps.begin(progress, mark);
-            case Next.Prove(var mark) -> isRetry ? steps.verifyAfterRetry(mark) : steps.verify(mark);
-            case Next.FindOut(var mark) -> steps.resolveUnknown(mark);
-            case Next.Stop _ -> {
+            case NextRunAction.BeginStep(var mark) -> mayBegin(progress, mark) && steps.begin(progress, mark);
+            case NextRunAction.VerifyStep(var mark) -> isRetry ? steps.verifyAfterRetry(mark) : steps.verify(mark);
+            case NextRunAction.ResolveUnknown(var mark) -> steps.resolveUnknown(mark);
+            case NextRunAction.Stop _ -> {
                 recorder.append(
                         run,
                         new RunEvent.Stopped(Sentences.joinLines(
@@ -133,29 +133,29 @@ final class PlanRunner {
                                 HaltedRunText.describeFirstAbort(progress))));
                 yield false;
             }
-            case Next.Ask(var mark) when isReasonGone(progress, mark) -> halts.abortRun();
-            case Next.Ask _ -> steps.handOverFailure(progress);
-            case Next.Finish _ ->
+            case NextRunAction.AskPerson(var mark) when isReasonGone(progress, mark) -> halts.abortRun();
+            case NextRunAction.AskPerson _ -> steps.handOverFailure(progress);
+            case NextRunAction.Finish _ ->
                 closeRun(RunState.DONE, CompletedRunText.describe(progress, recorder.entries(run), clock.now()));
-            case Next.GiveUp _ -> finishAbort(progress);
-            case Next.Wait _, Next.Nothing _ -> false;
+            case NextRunAction.EndRollback _ -> finishAbort(progress);
+            case NextRunAction.WaitForPerson _, NextRunAction.Nothing _ -> false;
         };
     }
 
     /// Repeats a failed check that is the plan's reason. No retry brings a reason back, and the members that were
     /// stopped for it should not wait for a person.
-    private boolean isReasonGone(Progress progress, Mark mark) throws InterruptedException {
+    private boolean isReasonGone(RunProgress progress, Mark mark) throws InterruptedException {
         var step = permit.plan().step(mark.step());
         var reason = (step.changes() ? step.before() : step.after()).reason();
-        return !mark.isBack()
+        return !mark.isUndo()
                 && reason.isPresent()
-                && progress.pointsPassed().isEmpty()
+                && progress.passedPointsOfNoReturn().isEmpty()
                 && reason.get().on(observeWithData()) instanceof Verdict.Not(_, var hopeless)
                 && hopeless;
     }
 
     /// A plan whose reason has gone has not failed, provided that all of it was undone.
-    private boolean isVoid(Progress progress) {
+    private boolean isVoid(RunProgress progress) {
         return progress.mark().step() < 1
                 && progress.left().isEmpty()
                 && !describeSelfAbort().isEmpty();
@@ -180,12 +180,12 @@ final class PlanRunner {
 
     /// Ends an aborted run. It reports members that must not be started now, because undoing steps may leave a
     /// majority that lacks data which another host has.
-    private boolean finishAbort(Progress progress) throws InterruptedException {
+    private boolean finishAbort(RunProgress progress) throws InterruptedException {
         var seen = observeWithData();
         var stopped = steps.findLeftStopped(progress, seen);
         var dependents = steps.restoreDependents(
                 progress,
-                () -> progress.phase() != Progress.Phase.GIVEN_UP
+                () -> progress.phase() != RunProgress.StepPhase.GIVEN_UP
                         && approvers
                                 .findObjection(progress, cluster.inventory().rooms())
                                 .isEmpty());
@@ -199,8 +199,10 @@ final class PlanRunner {
                                 + SetAsideDataText.describeStrandedWrites(seen)));
     }
 
-    private static boolean isIdle(Next next) {
-        return next instanceof Next.Nothing || next instanceof Next.Wait || next instanceof Next.Stop;
+    private static boolean isIdle(NextRunAction next) {
+        return next instanceof NextRunAction.Nothing
+                || next instanceof NextRunAction.WaitForPerson
+                || next instanceof NextRunAction.Stop;
     }
 
     private boolean closeRun(RunState state, String summary) {

@@ -6,7 +6,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Readiness;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -30,10 +30,10 @@ final class PreflightGate {
     }
 
     /// Whether a preflight check must come before this step.
-    boolean isDue(Progress progress, Mark mark) {
-        return !mark.isBack()
+    boolean isDue(RunProgress progress, Mark mark) {
+        return !mark.isUndo()
                 && !plan.bringsBack(mark.step())
-                && (progress.changesFirst(mark) || isFirstIrreversible(mark.step()))
+                && (progress.isFirstChange(mark) || isFirstIrreversible(mark.step()))
                 && passed.filter(last -> last.step() == mark.step()
                                 || clock.elapsed().minus(last.at()).compareTo(FRESH) < 0)
                         .isEmpty();

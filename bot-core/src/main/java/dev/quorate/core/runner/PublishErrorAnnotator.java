@@ -1,6 +1,6 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.run.GapMarker;
+import dev.quorate.core.run.OutputGapMarker;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,7 +8,7 @@ import java.util.List;
 /// to the others. It looks like a fault but is harmless, so we add a remark after the first and some later ones.
 final class PublishErrorAnnotator {
     static final String NO_FAULT =
-            GapMarker.of("no fault: etcd says this every few seconds until it has all of the database");
+            OutputGapMarker.of("no fault: etcd says this every few seconds until it has all of the database");
 
     /// This interval keeps one remark among the lines that are shown while the step runs.
     private static final int BETWEEN = 10;

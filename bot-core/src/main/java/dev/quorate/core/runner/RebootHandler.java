@@ -12,21 +12,21 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
-import dev.quorate.core.run.Reboot;
+import dev.quorate.core.run.RebootRecovery;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.StateDrift;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/// Redoes the steps whose effect a reboot has undone, as `Reboot` names them: observe, check, record, act, verify.
-/// The new boot id is accepted last. Until then every observation finds the reboot again, so a crash in between loses
-/// nothing.
+/// Redoes the steps whose effect a reboot has undone, as `RebootRecovery` names them: observe, check, record, act,
+/// verify. The new boot id is accepted last. Until then every observation finds the reboot again, so a crash in
+/// between loses nothing.
 final class RebootHandler {
     /// How often to begin anew during one step after a failure.
     private static final int TRIES = 3;
@@ -61,8 +61,9 @@ final class RebootHandler {
         this.clock = clock;
     }
 
-    static boolean hasReboot(Progress progress, ClusterState seen) {
-        return !progress.mark().isBack() && !Reboot.in(progress, seen).isEmpty();
+    static boolean hasReboot(RunProgress progress, ClusterState seen) {
+        return !progress.mark().isUndo()
+                && !RebootRecovery.findReboots(progress, seen).isEmpty();
     }
 
     /// The run has moved on.
@@ -70,13 +71,13 @@ final class RebootHandler {
         tries = 0;
     }
 
-    Result redoLostSteps(Progress progress, AbsenceWait absenceWait) throws InterruptedException {
-        var reboots = Reboot.in(progress, observer.observeAllWaiting());
+    Result redoLostSteps(RunProgress progress, AbsenceWait absenceWait) throws InterruptedException {
+        var reboots = RebootRecovery.findReboots(progress, observer.observeAllWaiting());
         if (reboots.isEmpty()) {
             return new Continue();
         }
         for (var reboot : reboots) {
-            var obstacle = reboot.obstacle();
+            var obstacle = reboot.findObstacle();
             if (obstacle.isPresent()) {
                 clock.pause(AbsenceWait.PAUSE);
                 return absenceWait.shouldWaitForBoot()
@@ -88,8 +89,8 @@ final class RebootHandler {
             return new Stuck(joinHosts(reboots) + " keeps rebooting.");
         }
         absenceWait.restartAfterBoot();
-        for (var repeat : Reboot.repeats(reboots)) {
-            if (recorder.progress(run).stopAsked() && progress.phase() == Progress.Phase.UNTOUCHED) {
+        for (var repeat : RebootRecovery.stepsToRepeat(reboots)) {
+            if (recorder.progress(run).stopAsked() && progress.phase() == RunProgress.StepPhase.UNTOUCHED) {
                 return new Continue();
             }
             var failure = repeatStep(progress, repeat);
@@ -107,23 +108,24 @@ final class RebootHandler {
 
     /// After `resume` or `retry`, starts etcd again where the run had started it, unless the cluster, its members or a
     /// machine are others by now. If that fails, the next step finds the member down, as it would have anyway.
-    void startStopped(Progress progress, BooleanSupplier heldBack) throws InterruptedException {
-        if (progress.started().isEmpty()) {
+    void startStopped(RunProgress progress, BooleanSupplier heldBack) throws InterruptedException {
+        if (progress.startedHosts().isEmpty()) {
             return;
         }
         var seen = observer.observeAllWaiting();
-        if (!Drift.blockingUndo(plan, progress.begun(), progress.baseline(), seen.fingerprint())
+        if (!StateDrift.findBlockingUndo(plan, progress.begun(), progress.baseline(), seen.fingerprint())
                 .isEmpty()) {
             return;
         }
-        var rebooted = Reboot.in(progress, seen).stream()
-                .filter(_ -> !progress.mark().isBack())
-                .map(Reboot::host)
+        var rebooted = RebootRecovery.findReboots(progress, seen).stream()
+                .filter(_ -> !progress.mark().isUndo())
+                .map(RebootRecovery::host)
                 .toList();
-        for (var host : progress.started().keySet()) {
+        for (var host : progress.startedHosts().keySet()) {
             if (!rebooted.contains(host)
                     && seen.unit(host).filter(HostView.UnitFacts::stopped).isPresent()) {
-                var start = new Reboot(progress, host, observer.withAllData(observer.observeAllWaiting())).startAgain();
+                var start = new RebootRecovery(progress, host, observer.withAllData(observer.observeAllWaiting()))
+                        .findStartToRepeat();
                 if (start.isPresent() && !heldBack.getAsBoolean()) {
                     repeatStep(progress, start.get())
                             .ifPresent(why -> recorder.append(run, new RunEvent.Advanced(progress.mark(), why)));
@@ -134,9 +136,9 @@ final class RebootHandler {
 
     /// An election, as after a reboot, may hand the lead back to the member that the last step took it from. Moves it
     /// again, and returns whether that worked.
-    boolean moveLeaderAgain(Progress progress, ClusterState seen) throws InterruptedException {
+    boolean moveLeaderAgain(RunProgress progress, ClusterState seen) throws InterruptedException {
         var number = progress.mark().step() - 1;
-        if (progress.mark().isBack() || number < 1 || !(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (progress.mark().isUndo() || number < 1 || !(seen.health() instanceof ClusterHealth.Clear health)) {
             return false;
         }
         var step = plan.step(number);
@@ -146,16 +148,19 @@ final class RebootHandler {
                         .findObjection(seen)
                         .isEmpty()
                 && ++tries <= MOST_BOOTS
-                && repeatStep(progress, new Reboot.Repeat(number, step.before(), step.action(), step.after()))
+                && repeatStep(
+                                progress,
+                                new RebootRecovery.RepeatedStep(number, step.before(), step.action(), step.after()))
                         .isEmpty();
     }
 
-    private static String joinHosts(List<Reboot> reboots) {
+    private static String joinHosts(List<RebootRecovery> reboots) {
         return reboots.stream().map(reboot -> reboot.host().value()).collect(Collectors.joining(", "));
     }
 
     /// Returns why the step does not hold, if it does not.
-    private Optional<String> repeatStep(Progress progress, Reboot.Repeat repeat) throws InterruptedException {
+    private Optional<String> repeatStep(RunProgress progress, RebootRecovery.RepeatedStep repeat)
+            throws InterruptedException {
         var step = plan.step(repeat.step());
         observer.moveTo(step);
         var seen = observer.observeAllWaiting();
@@ -164,10 +169,10 @@ final class RebootHandler {
             return failureReason(outcome);
         }
         if (repeat.action().as(Action.SetAside.class).isPresent()
-                && Reboot.before(progress, repeat.after(), seen) instanceof Verdict.Holds) {
+                && RebootRecovery.evaluatePrecondition(progress, repeat.after(), seen) instanceof Verdict.Holds) {
             return Optional.empty();
         }
-        var unmet = failureReason(Reboot.before(progress, repeat.before(), seen));
+        var unmet = failureReason(RebootRecovery.evaluatePrecondition(progress, repeat.before(), seen));
         var objection = unmet.isPresent() ? unmet : findObjection(progress, repeat, seen);
         if (objection.isPresent()) {
             return objection;
@@ -184,7 +189,7 @@ final class RebootHandler {
         };
     }
 
-    private Optional<String> awaitVerified(Reboot.Repeat repeat, HostPort.ActionResult actionResult)
+    private Optional<String> awaitVerified(RebootRecovery.RepeatedStep repeat, HostPort.ActionResult actionResult)
             throws InterruptedException {
         actionResult.view().ifPresent(observer::rememberHostView);
         var wait = new PollTimer(clock, VERIFY_TIMEOUT);
@@ -198,7 +203,7 @@ final class RebootHandler {
 
     /// Objects to what no approver has seen: the stop of a voter that cannot be spared, or setting aside keys. An etcd
     /// that started by itself in the emptied directory may have founded a cluster and served clients.
-    private Optional<String> findObjection(Progress progress, Reboot.Repeat repeat, ClusterState seen)
+    private Optional<String> findObjection(RunProgress progress, RebootRecovery.RepeatedStep repeat, ClusterState seen)
             throws InterruptedException {
         if (repeat.action().effects().quorum() instanceof Change.Guarded || stopsListedMember(progress, repeat, seen)) {
             return new StepAttempt(plan, Mark.forward(repeat.step())).findObjection(seen);
@@ -220,7 +225,8 @@ final class RebootHandler {
     }
 
     /// The boot has started a member that the run still knows as one, and its vote may be needed by now.
-    private static boolean stopsListedMember(Progress progress, Reboot.Repeat repeat, ClusterState seen) {
+    private static boolean stopsListedMember(
+            RunProgress progress, RebootRecovery.RepeatedStep repeat, ClusterState seen) {
         var effects = repeat.action().effects();
         return effects.stops()
                 && effects.host()

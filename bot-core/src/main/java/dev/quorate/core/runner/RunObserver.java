@@ -93,7 +93,7 @@ final class RunObserver implements AutoCloseable {
                 || (absent.isPolling() && decidesWhichDataServes(mark, latest.get()))) {
             return observeAllWaiting();
         }
-        if (!mark.isBack() && needsAllHosts(plan.step(mark.step()), latest.get())) {
+        if (!mark.isUndo() && needsAllHosts(plan.step(mark.step()), latest.get())) {
             return withStepDetails(observeAll());
         }
         return isLatestFresh() && !outdated && isFocusFresh() ? withStepDetails(latest.get()) : observeAgain();
@@ -150,7 +150,7 @@ final class RunObserver implements AutoCloseable {
         var starts = !attempt.hasNothingToUndo()
                 && attempt.actions().stream()
                         .anyMatch(action -> action.effects().mayStartEtcd());
-        return (starts && (mark.isBack() || !(seen.health() instanceof ClusterHealth.Clear)))
+        return (starts && (mark.isUndo() || !(seen.health() instanceof ClusterHealth.Clear)))
                 || (attempt.step().pointOfNoReturn() && attempt.step().risk() == Risk.DISASTER);
     }
 

@@ -9,9 +9,9 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.PlannedEffects;
 import java.time.Duration;
@@ -80,9 +80,9 @@ public final class RunQueue {
     }
 
     /// The run that holds the run queue, from its permit to its end.
-    public Optional<Progress> activeRun() {
+    public Optional<RunProgress> activeRun() {
         return context.recorder().openRuns(name()).stream()
-                .filter(progress -> progress.state().underWay())
+                .filter(progress -> progress.state().isUnderWay())
                 .findFirst();
     }
 
@@ -126,13 +126,13 @@ public final class RunQueue {
                         "I did not start anything in " + name() + ".",
                         "Run " + progress.run() + " (plan "
                                 + progress.digest() + ", "
-                                + progress.state().word()
+                                + progress.state().label()
                                 + ") holds the cluster. I allow one run at a time.",
                         "Wait for it, or end it with `stop` and then `abort`. Ask `status` to see how far it is."));
     }
 
     /// Records why the run continues, and executes it if that is enough. Returns its progress at that point.
-    public synchronized Progress execute(Permit permit, RunId run, RunEvent why) {
+    public synchronized RunProgress execute(Permit permit, RunId run, RunEvent why) {
         begun = clock.elapsed();
         var now = context.recorder().append(run, why);
         if (now.state() == RunState.RUNNING) {
@@ -157,7 +157,7 @@ public final class RunQueue {
 
     /// Returns the run that is recorded as running but that no thread executes, because a write to its audit record
     /// failed.
-    public synchronized Optional<Progress> findAbandonedRun() {
+    public synchronized Optional<RunProgress> findAbandonedRun() {
         return context.goingDown().getAsBoolean()
                         || runnerThread.filter(Thread::isAlive).isPresent()
                         || clock.elapsed().compareTo(begun.plus(AGAIN)) < 0

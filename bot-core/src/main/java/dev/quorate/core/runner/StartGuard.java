@@ -11,7 +11,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PlannedStarts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,19 +75,19 @@ record StartGuard(
                 start, copy.isPresent() ? observer.withSetAsideCopy(start.host(), copy.get(), read) : read);
         return switch (verdict) {
             case StartVerdict.Safe _ -> Optional.empty();
-            case StartVerdict.Final _ -> Optional.of(verdict).filter(_ -> mark.isBack() || !plan.finishesUpgrade());
+            case StartVerdict.Final _ -> Optional.of(verdict).filter(_ -> mark.isUndo() || !plan.finishesUpgrade());
             case StartVerdict.Unsafe _, StartVerdict.Unknown _ -> Optional.of(verdict);
         };
     }
 
     private StartRequest toStartRequest(Mark mark, Action action) {
         var starts = new PlannedStarts(plan);
-        return mark.isBack() ? starts.undoing(mark.step(), action) : starts.now(mark.step(), action);
+        return mark.isUndo() ? starts.undoing(mark.step(), action) : starts.now(mark.step(), action);
     }
 
     /// Returns the hosts on which the undone steps should have started etcd again and it is stopped, each with the
     /// gate's present verdict on `start member`. `seen` must hold the stored data.
-    Map<Address, StartVerdict> findLeftStopped(Progress progress, ClusterState seen) {
+    Map<Address, StartVerdict> findLeftStopped(RunProgress progress, ClusterState seen) {
         var known = withPast.apply(seen);
         var stopped = new TreeMap<Address, StartVerdict>();
         IntStream.rangeClosed(Math.max(0, progress.mark().step()) + 1, progress.begun())

@@ -43,12 +43,12 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Whether the way back has nothing to do here.
     boolean hasNothingToUndo() {
-        return mark.isBack() && step().undo() instanceof Undo.NotNeeded;
+        return mark.isUndo() && step().undo() instanceof Undo.NotNeeded;
     }
 
     /// Whether the step only reads.
     boolean isReadOnly() {
-        return !mark.isBack() && !step().changes();
+        return !mark.isUndo() && !step().changes();
     }
 
     /// How long the postcondition must hold without a break.
@@ -57,7 +57,7 @@ record StepAttempt(Plan plan, Mark mark) {
     }
 
     List<Action> actions() {
-        return mark.isBack() && step().undo() instanceof Undo.By(_, var actions, _)
+        return mark.isUndo() && step().undo() instanceof Undo.By(_, var actions, _)
                 ? actions
                 : List.of(step().action());
     }
@@ -68,7 +68,7 @@ record StepAttempt(Plan plan, Mark mark) {
     }
 
     private Optional<Action.Defragment> asDefragment() {
-        return action().as(Action.Defragment.class).filter(_ -> !mark.isBack());
+        return action().as(Action.Defragment.class).filter(_ -> !mark.isUndo());
     }
 
     /// Whether a member answers nothing while the action lasts, however long we have waited for it.
@@ -111,7 +111,7 @@ record StepAttempt(Plan plan, Mark mark) {
     private Optional<Verdict> findUnstartedUnit(ClusterState seen, Predicate<UnitFacts> isStopped) {
         return actions().stream()
                 .map(Action::effects)
-                .filter(effects -> mark.isBack() && effects.resumes())
+                .filter(effects -> mark.isUndo() && effects.resumes())
                 .flatMap(effects -> effects.host().flatMap(seen::unit).stream())
                 .filter(unit -> isStopped.test(unit) && !unit.awaitsManifest())
                 .findFirst()
@@ -127,19 +127,19 @@ record StepAttempt(Plan plan, Mark mark) {
                         && plan.steps().subList(0, mark.step()).stream()
                                 .noneMatch(step -> step.effects().quorum() instanceof Change.StandAlone
                                         || (plan.makesItAnew()
-                                                && !mark.isBack()
+                                                && !mark.isUndo()
                                                 && step.effects().runsUnit())));
     }
 
     private Check postcondition() {
-        return mark.isBack() && step().undo() instanceof Undo.By(_, _, var undone) ? undone : step().after();
+        return mark.isUndo() && step().undo() instanceof Undo.By(_, _, var undone) ? undone : step().after();
     }
 
     /// Returns the guards' objection, without a final period. NOSPACE is a reason not to plan an add, but etcd
     /// carries one out, and a recovery has to.
     Optional<String> findObjection(ClusterState seen) {
 
-        if (!mark.isBack() && step().before() instanceof RestartCheck.ComesBack check) {
+        if (!mark.isUndo() && step().before() instanceof RestartCheck.ComesBack check) {
             var obstacle = BlockingFindings.findForRestart(check.host(), seen);
             if (obstacle.isPresent()) {
                 return Optional.of(
@@ -207,7 +207,7 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Whether this undo would give up what a restore has put on a host.
     boolean undoesRestore() {
-        return mark.isBack() && plan.makesItAnew() && removesMemberOrData();
+        return mark.isUndo() && plan.makesItAnew() && removesMemberOrData();
     }
 
     /// Whether clients may have written to the restored cluster. It needs a leader for that, and each election leaves
@@ -223,7 +223,7 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// An undo or a restart restores a host even without a quorum, because its voter may be the missing one.
     private boolean bringsHostBack() {
-        return (mark.isBack() || plan.bringsBack(mark.step()))
+        return (mark.isUndo() || plan.bringsBack(mark.step()))
                 && effects().host().isPresent()
                 && !effects().stops()
                 && effects().quorum() instanceof Change.Free;

@@ -20,12 +20,12 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
-import dev.quorate.core.run.Reboot;
+import dev.quorate.core.run.RebootRecovery;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.StateDrift;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -96,13 +96,13 @@ public final class StepRunner implements AutoCloseable {
     }
 
     /// Begins a step that has not been attempted yet.
-    boolean begin(Progress progress, Mark mark) throws InterruptedException {
+    boolean begin(RunProgress progress, Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
         var seen = awaitNoDrift(progress, mark);
         if (RebootHandler.hasReboot(progress, seen)) {
             return handleReboot(mark);
         }
-        var strange = Drift.of(progress, seen.fingerprint());
+        var strange = StateDrift.findBlocking(progress, seen.fingerprint());
         if (!strange.isEmpty()) {
             return isStopRequested() || halts.onDrift(progress, seen, strange);
         }
@@ -115,7 +115,8 @@ public final class StepRunner implements AutoCloseable {
         return attempt.isReadOnly() ? verify(mark) : checkAndAct(progress, attempt, seen);
     }
 
-    private boolean checkAndAct(Progress progress, StepAttempt attempt, ClusterState seen) throws InterruptedException {
+    private boolean checkAndAct(RunProgress progress, StepAttempt attempt, ClusterState seen)
+            throws InterruptedException {
         if (attempt.undoesRestore() && attempt.hasRestoreServed(observer.withAllData(observer.observeAll()))) {
             return halts.haltUndo("The restored cluster has had a leader, so clients may have written to it. An undo"
                     + " would take those writes away, and I do not go on with it.");
@@ -126,7 +127,8 @@ public final class StepRunner implements AutoCloseable {
                     || waitsForReturn(seen)
                     || failOrVoid(progress, attempt.mark(), objection.get(), false);
         }
-        if (!attempt.mark().isBack() && Reboot.beforeNext(progress, seen) instanceof Verdict.Not(var why, var never)) {
+        if (!attempt.mark().isUndo()
+                && RebootRecovery.evaluateNextPrecondition(progress, seen) instanceof Verdict.Not(var why, var never)) {
             return (never ? hasRebooted() : pauseForRetry(attempt, why, seen))
                     || failOrVoid(progress, attempt.mark(), why, never);
         }
@@ -138,7 +140,7 @@ public final class StepRunner implements AutoCloseable {
 
     /// A preflight check takes time, so the run loop begins the step again, with a new observation if this one has
     /// aged.
-    private boolean runPreflight(Progress progress, Mark mark, ClusterState seen) throws InterruptedException {
+    private boolean runPreflight(RunProgress progress, Mark mark, ClusterState seen) throws InterruptedException {
         var readiness = preflight.checkFrom(mark, seen);
         var why = "the plan could not finish. " + readiness.causes() + " " + readiness.cures();
         return readiness.isReady()
@@ -178,7 +180,7 @@ public final class StepRunner implements AutoCloseable {
     /// Reads all hosts, because a reboot of any of them may be why a step fails.
     private boolean hasRebooted() throws InterruptedException {
         var progress = recorder.progress(run);
-        return !progress.mark().isBack() && RebootHandler.hasReboot(progress, observer.observeAllWaiting());
+        return !progress.mark().isUndo() && RebootHandler.hasReboot(progress, observer.observeAllWaiting());
     }
 
     private boolean handleReboot(Mark mark) throws InterruptedException {
@@ -322,7 +324,7 @@ public final class StepRunner implements AutoCloseable {
         if (progress.misses() + 1 < TRIES) {
             return recordAndContinue(new RunEvent.NotDone(mark, why));
         }
-        var answered = progress.phase() == Progress.Phase.UNKNOWN ? "; last answer: " + progress.last() : "";
+        var answered = progress.phase() == RunProgress.StepPhase.UNKNOWN ? "; last answer: " + progress.last() : "";
         return recordAndContinue(
                 new RunEvent.Failed(mark, "it had no effect in " + TRIES + " tries: " + why + answered, false));
     }
@@ -386,7 +388,7 @@ public final class StepRunner implements AutoCloseable {
         if (isMissing && isStopRequested()) {
             return recordAndContinue(new RunEvent.NotDone(mark, why));
         }
-        if (mark.isBack()
+        if (mark.isUndo()
                 && attempt.actions().getLast().equals(blocked.action())
                 && seen.unit(blocked.host()).isPresent()) {
             return recordVerified(mark, RefusedStartText.describeSkippedStart(blocked.host()), seen, false);
@@ -433,28 +435,28 @@ public final class StepRunner implements AutoCloseable {
     }
 
     /// Before anything was changed the plan is simply void; later a person has to decide.
-    private boolean failOrVoid(Progress progress, Mark mark, String why, boolean never) {
+    private boolean failOrVoid(RunProgress progress, Mark mark, String why, boolean never) {
         hopeless = never;
-        return (progress.touched() || mark.isBack())
+        return (progress.hasChangedAnything() || mark.isUndo())
                 ? recordAndContinue(new RunEvent.Failed(mark, why, false))
                 : halts.voidPlan("Nothing was changed: " + why + ". Ask again for a new plan.");
     }
 
     /// Prepares the first step after `resume` or `retry`.
-    void prepareResume(Progress progress) throws InterruptedException {
+    void prepareResume(RunProgress progress) throws InterruptedException {
         reboots.startStopped(progress, this::isStopRequested);
     }
 
-    Map<Address, StartVerdict> findLeftStopped(Progress progress, ClusterState seen) {
+    Map<Address, StartVerdict> findLeftStopped(RunProgress progress, ClusterState seen) {
         return gate.findLeftStopped(progress, seen);
     }
 
-    String restoreDependents(Progress progress, BooleanSupplier mayAct) throws InterruptedException {
+    String restoreDependents(RunProgress progress, BooleanSupplier mayAct) throws InterruptedException {
         return new DependentUnitRestorer(progress, mayAct, recorder, observer, executor, clock).restore();
     }
 
     /// Asks a person what to do about the step that has failed.
-    boolean handOverFailure(Progress progress) throws InterruptedException {
+    boolean handOverFailure(RunProgress progress) throws InterruptedException {
         return halts.onStepFailed(progress, observer.observeAll(), hopeless);
     }
 
@@ -492,10 +494,10 @@ public final class StepRunner implements AutoCloseable {
 
     /// Returns an observation without drift, one that shows a reboot, or the last observation if the drift did not
     /// go away.
-    private ClusterState awaitNoDrift(Progress progress, Mark mark) throws InterruptedException {
+    private ClusterState awaitNoDrift(RunProgress progress, Mark mark) throws InterruptedException {
         var wait = new PollTimer(clock, SETTLE);
         var seen = observer.observeBefore(mark);
-        while (!Drift.of(progress, seen.fingerprint()).isEmpty()
+        while (!StateDrift.findBlocking(progress, seen.fingerprint()).isEmpty()
                 && !RebootHandler.hasReboot(progress, seen)
                 && !isStopRequested()
                 && (absenceWait.shouldWait(progress, seen) || wait.hasTimeLeft())) {

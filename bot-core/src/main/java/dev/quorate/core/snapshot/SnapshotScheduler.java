@@ -8,7 +8,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,7 +57,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
     /// - `open`: the plans that wait, and the runs that are not over
     /// - `isWatched`: whether the watch tells that cluster's rooms of findings
     public record Context(
-            Supplier<List<Progress>> open,
+            Supplier<List<RunProgress>> open,
             Function<ClusterName, Lineage> lineage,
             Predicate<ClusterName> isWatched,
             BiConsumer<ClusterName, String> rooms) {}

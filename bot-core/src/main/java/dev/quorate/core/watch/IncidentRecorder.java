@@ -8,7 +8,7 @@ import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.IncidentRecord;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ public final class IncidentRecorder {
     private static final int MOST_UNSTORED = 10_000;
 
     private final IncidentRecord audit;
-    private final Function<ClusterName, List<Progress>> openRuns;
+    private final Function<ClusterName, List<RunProgress>> openRuns;
     private final Clock clock;
     private final Map<IncidentId, Incident> recent = new LinkedHashMap<>();
     /// The newest incident of each topic, by `source`.
@@ -47,7 +47,7 @@ public final class IncidentRecorder {
     /// Whether the last write failed, so that it may or may not have happened.
     private boolean isInDoubt;
 
-    public IncidentRecorder(IncidentRecord audit, Function<ClusterName, List<Progress>> openRuns, Clock clock) {
+    public IncidentRecorder(IncidentRecord audit, Function<ClusterName, List<RunProgress>> openRuns, Clock clock) {
         this.audit = audit;
         this.openRuns = openRuns;
         this.clock = clock;
@@ -128,7 +128,7 @@ public final class IncidentRecorder {
     }
 
     /// Adds the plan to each open incident of its cluster that lacks it.
-    public synchronized void addPlan(Progress run) {
+    public synchronized void addPlan(RunProgress run) {
         var plan = run.plan();
         var asked = new IncidentEvent.PlanAsked(
                 run.run(), run.digest().brief(), plan.title(), run.request().asker());

@@ -8,7 +8,7 @@ import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,20 +30,20 @@ public record PlannedEffects(
         focus = List.copyOf(focus);
     }
 
-    public static PlannedEffects of(Progress run, boolean isExecuting) {
+    public static PlannedEffects of(RunProgress run, boolean isExecuting) {
         var begun = run.plan().steps().stream()
                 .limit(Math.min(run.begun(), run.mark().step()))
                 .toList();
         return new PlannedEffects(
                 isExecuting,
                 findDown(run, begun, isExecuting),
-                isExecuting && run.touched() && explainsOutage(run),
+                isExecuting && run.hasChangedAnything() && explainsOutage(run),
                 begun.stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone),
                 run.plan().focus());
     }
 
     /// The member that was started or blocked last may still be catching up while the next steps verify it.
-    private static Set<String> findDown(Progress run, List<Step> begun, boolean isExecuting) {
+    private static Set<String> findDown(RunProgress run, List<Step> begun, boolean isExecuting) {
         var down = new HashSet<String>();
         var latest = Optional.<String>empty();
         for (var index = 0; index < begun.size(); index++) {
@@ -73,13 +73,13 @@ public record PlannedEffects(
 
     /// Only a plan for a disaster, or for a cluster without a member to spare, may cost the quorum. Once a step has
     /// proven that it is back, it takes another such step to lose it.
-    private static boolean explainsOutage(Progress run) {
+    private static boolean explainsOutage(RunProgress run) {
         var plan = run.plan();
         var mayCostQuorum =
                 plan.risk() == Risk.DISASTER || plan.start().quorum().voters() <= 2;
-        var step = plan.step(Math.clamp(run.mark().step(), 1, run.steps()));
+        var step = plan.step(Math.clamp(run.mark().step(), 1, run.stepCount()));
         var actions =
-                (run.mark().isBack() && step.undo() instanceof Undo.By undo) ? undo.actions() : List.of(step.action());
+                (run.mark().isUndo() && step.undo() instanceof Undo.By undo) ? undo.actions() : List.of(step.action());
         return mayCostQuorum
                 && (!run.quorum().holds()
                         || actions.stream().map(Action::effects).anyMatch(PlannedEffects::costsVote));

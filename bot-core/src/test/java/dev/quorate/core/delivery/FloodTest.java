@@ -8,7 +8,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
-import dev.quorate.core.run.GapMarker;
+import dev.quorate.core.run.OutputGapMarker;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class FloodTest {
     void what_is_missing_is_told_in_the_thread_with_its_count() {
         begun();
         said(lines(0, 30), 0);
-        said(List.of(GapMarker.of("4711 lines of this unit were suppressed")), 10);
+        said(List.of(OutputGapMarker.of("4711 lines of this unit were suppressed")), 10);
         said(lines(30, 300), 20);
         spilled(lines(300, 900), 12);
         over();

@@ -8,7 +8,7 @@ import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.run.GapMarker;
+import dev.quorate.core.run.OutputGapMarker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class PlainRendering implements ChatRenderer<String> {
     @Override
     public String renderCard(Card card) {
         cards++;
-        return renderText("card " + card.run() + " " + card.state().word() + " " + card.last());
+        return renderText("card " + card.run() + " " + card.state().label() + " " + card.last());
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class PlainRendering implements ChatRenderer<String> {
 
     @Override
     public String renderExcerpt(Notice.HostLines about, List<String> some, long total) {
-        var remarks = some.stream().filter(GapMarker::is).collect(Collectors.joining("\n"));
+        var remarks = some.stream().filter(OutputGapMarker::isMarker).collect(Collectors.joining("\n"));
         return renderText(
                 "excerpt of " + about.mark() + ", " + total + " lines" + (remarks.isEmpty() ? "" : "\n" + remarks));
     }

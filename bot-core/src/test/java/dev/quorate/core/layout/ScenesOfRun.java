@@ -8,12 +8,12 @@ import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.List;
@@ -82,11 +82,11 @@ public final class ScenesOfRun {
                         new RunEvent.NeedsPerson(halted.last(), halted.choices()),
                         halted,
                         Scenes.url(1, 2379),
-                        Checkpoint.EMPTY)
+                        AuditCheckpoint.EMPTY)
                 .getFirst();
     }
 
-    private static Progress halted() {
+    private static RunProgress halted() {
         var why = "10.0.1.2 does not answer yet; etcd2.service is activating";
         var begun = with(after(7, "", OF_TWO), new RunEvent.Intended(Mark.forward(8)));
         var failed = with(begun, new RunEvent.Failed(Mark.forward(8), why, true));
@@ -95,7 +95,7 @@ public final class ScenesOfRun {
         return with(failed, new RunEvent.NeedsPerson(text, List.of("retry", "abort")));
     }
 
-    private static Progress after(int step, String proof, Quorum quorum) {
+    private static RunProgress after(int step, String proof, Quorum quorum) {
         var mark = Mark.forward(step);
         return with(with(approved(), new RunEvent.Intended(mark)), proven(mark, proof, quorum));
     }
@@ -105,25 +105,25 @@ public final class ScenesOfRun {
                 mark, proof, new Evidence(Scenes.AT, "3 endpoints", Duration.ZERO), PLAN.fingerprint(), quorum, false);
     }
 
-    private static Progress approved() {
+    private static RunProgress approved() {
         return with(with(asked(), new RunEvent.Voted(Scenes.yes(PLAN, "bob"))), new RunEvent.Permitted(List.of("bob")));
     }
 
-    private static Progress asked() {
+    private static RunProgress asked() {
         var request = Scenes.waiting(PLAN, Scenes.ONE).request();
-        return Progress.of(List.of(
-                new Entry(Scenes.RUN, 1, Scenes.AT, new RunEvent.Proposed(request, new Place("console:ops", "t1")))));
+        return RunProgress.of(List.of(new RunEntry(
+                Scenes.RUN, 1, Scenes.AT, new RunEvent.Proposed(request, new Place("console:ops", "t1")))));
     }
 
-    private static Progress with(Progress before, RunEvent event) {
-        return before.with(new Entry(Scenes.RUN, before.sequence() + 1, Scenes.AT.plusSeconds(95), event));
+    private static RunProgress with(RunProgress before, RunEvent event) {
+        return before.withEntry(new RunEntry(Scenes.RUN, before.sequence() + 1, Scenes.AT.plusSeconds(95), event));
     }
 
-    private static Card closed(Progress before, RunState end, String summary) {
+    private static Card closed(RunProgress before, RunState end, String summary) {
         return card(with(before, new RunEvent.Closed(end, summary)));
     }
 
-    private static Card card(Progress progress) {
+    private static Card card(RunProgress progress) {
         return Card.of(progress, Scenes.url(1, 2379));
     }
 }

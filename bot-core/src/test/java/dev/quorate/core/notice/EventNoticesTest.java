@@ -3,10 +3,10 @@ package dev.quorate.core.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.run.SampleRuns;
 import java.util.Arrays;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Every event of every run can be reported in text that is clear without context.
 class EventNoticesTest {
     static Stream<String> walks() {
-        var ends = Arrays.stream(RunState.values()).filter(RunState::over).map(state -> "closed:" + state.word());
+        var ends = Arrays.stream(RunState.values()).filter(RunState::isOver).map(state -> "closed:" + state.label());
         return Stream.concat(
                 ends.flatMap(end -> Stream.of(end, "permitted did:1 did:2 did:3 " + end)),
                 Stream.of(
@@ -38,9 +38,9 @@ class EventNoticesTest {
                         "permitted did:1 did:2 did:3 did:4 did:5 did:6 did:7 needsperson retry closed:done"));
     }
 
-    private static List<Notice> told(List<Entry> entries, int count) {
-        var progress = Progress.of(entries.subList(0, count));
-        return EventNotices.of(entries.get(count - 1).event(), progress, Scene.client(1), Checkpoint.EMPTY);
+    private static List<Notice> told(List<RunEntry> entries, int count) {
+        var progress = RunProgress.of(entries.subList(0, count));
+        return EventNotices.of(entries.get(count - 1).event(), progress, Scene.client(1), AuditCheckpoint.EMPTY);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -52,7 +52,7 @@ class EventNoticesTest {
                     .allSatisfy(notice -> assertThat(notice.text())
                             .isNotBlank()
                             .doesNotContain("null", "Optional[", "Mark[", "Exception"));
-            var progress = Progress.of(entries.subList(0, count));
+            var progress = RunProgress.of(entries.subList(0, count));
             assertThat(EventNotices.statusLine(progress)).contains(SampleRuns.RUN.value());
             assertThat(HaltedRunText.of(progress)).endsWith(".");
             assertThat(HaltedRunText.describeOpenRun(progress)).endsWith(".");
@@ -65,10 +65,10 @@ class EventNoticesTest {
         var entries = SampleRuns.entries(walk);
         for (var count = 2; count <= entries.size(); count++) {
             var event = entries.get(count - 1).event();
-            var before = Progress.of(entries.subList(0, count - 1));
-            var now = Progress.of(entries.subList(0, count));
+            var before = RunProgress.of(entries.subList(0, count - 1));
+            var now = RunProgress.of(entries.subList(0, count));
             var told = told(entries, count);
-            var abridged = ThreadNoticeFilter.abridge(event, before, now, Checkpoint.EMPTY, told);
+            var abridged = ThreadNoticeFilter.abridge(event, before, now, AuditCheckpoint.EMPTY, told);
             assertThat(abridged)
                     .map(notice -> notice instanceof Notice.Abridged(var whole, _) ? whole : notice)
                     .isEqualTo(told);
@@ -79,11 +79,12 @@ class EventNoticesTest {
     @Test
     void the_end_of_a_run_keeps_its_checkpoint_in_a_terminal() {
         var entries = SampleRuns.entries("permitted did:1 closed:failed");
-        var now = Progress.of(entries);
-        var sealed = Checkpoint.of("7:" + "a".repeat(32) + ":" + "b".repeat(32)).orElseThrow();
+        var now = RunProgress.of(entries);
+        var sealed = AuditCheckpoint.parse("7:" + "a".repeat(32) + ":" + "b".repeat(32))
+                .orElseThrow();
         assertThat(shown(ThreadNoticeFilter.abridge(
                         entries.getLast().event(), now, now, sealed, told(entries, entries.size()))))
-                .anyMatch(text -> text.contains(sealed.text()));
+                .anyMatch(text -> text.contains(sealed.toShortText()));
     }
 
     private static List<String> shown(List<Notice> notices) {

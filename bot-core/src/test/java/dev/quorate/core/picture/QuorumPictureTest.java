@@ -17,9 +17,9 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -119,7 +119,7 @@ final class QuorumPictureTest {
     @Test
     void a_look_that_saw_no_list_is_not_drawn_as_an_empty_one() {
         var entries = new ArrayList<>(replaced().subList(0, 2));
-        entries.add(new Entry(RUN, 3, AT, verified(1, facts(Map.of("cluster", "no quorum")), new Quorum(0, 0))));
+        entries.add(new RunEntry(RUN, 3, AT, verified(1, facts(Map.of("cluster", "no quorum")), new Quorum(0, 0))));
         var column = RunTimeline.of(entries).columns().getLast();
         assertThat(column.cells()).containsOnly(MemberState.UNSEEN);
     }
@@ -139,7 +139,7 @@ final class QuorumPictureTest {
         var entries = new ArrayList<>(replaced().subList(0, 2));
         for (var step = 1; step <= 30; step++) {
             var health = step % 2 == 0 ? "healthy" : "down";
-            entries.add(new Entry(
+            entries.add(new RunEntry(
                     RUN, 2 + step, AT.plusSeconds(step), verified(Math.min(step, 8), seen("voter", health), quorum())));
         }
         var picture = QuorumPicture.of(entries);
@@ -165,8 +165,8 @@ final class QuorumPictureTest {
         }
     }
 
-    private static List<Entry> replaced() {
-        var entries = new ArrayList<Entry>();
+    private static List<RunEntry> replaced() {
+        var entries = new ArrayList<RunEntry>();
         var down = seen("voter", "down");
         add(entries, new RunEvent.Proposed(request(), new Place("slack:C1", "top:1.0:U1")));
         add(entries, new RunEvent.Permitted(List.of("bob")));
@@ -182,8 +182,8 @@ final class QuorumPictureTest {
         return entries;
     }
 
-    private static void add(List<Entry> entries, RunEvent event) {
-        entries.add(new Entry(RUN, entries.size() + 1L, AT.plusSeconds(7L * entries.size()), event));
+    private static void add(List<RunEntry> entries, RunEvent event) {
+        entries.add(new RunEntry(RUN, entries.size() + 1L, AT.plusSeconds(7L * entries.size()), event));
     }
 
     private static Quorum quorum() {

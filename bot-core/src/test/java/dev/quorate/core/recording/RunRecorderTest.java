@@ -10,7 +10,7 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -55,12 +55,12 @@ final class RunRecorderTest {
 
     private record Failover(AtomicReference<AuditRecord> now) implements AuditRecord {
         @Override
-        public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
+        public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
             return now.get().append(run, after, at, event, outboxEntries);
         }
 
         @Override
-        public List<Entry> entries(RunId run) {
+        public List<RunEntry> entries(RunId run) {
             return now.get().entries(run);
         }
 
@@ -91,7 +91,7 @@ final class RunRecorderTest {
         runRecorder.append(run, new RunEvent.Closed(RunState.DONE, "The end."));
         assertThat(runRecorder.appendIfOpen(run, word)).isEmpty();
         assertThat(journal.entries(run))
-                .extracting(Entry::event)
+                .extracting(RunEntry::event)
                 .hasSize(3)
                 .last()
                 .isInstanceOf(RunEvent.Closed.class);

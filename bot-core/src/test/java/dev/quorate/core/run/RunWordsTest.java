@@ -35,16 +35,16 @@ final class RunWordsTest {
     @Test
     void a_run_is_waiting_under_way_or_over_and_never_two_of_them() {
         assertThat(RunState.values())
-                .filteredOn(RunState::over)
+                .filteredOn(RunState::isOver)
                 .containsExactly(RunState.DONE, RunState.FAILED, RunState.DENIED, RunState.EXPIRED, RunState.VOID);
         assertThat(RunState.values())
-                .filteredOn(RunState::underWay)
+                .filteredOn(RunState::isUnderWay)
                 .containsExactly(RunState.RUNNING, RunState.PAUSED, RunState.NEEDS_PERSON, RunState.STOPPED);
     }
 
     @Test
     void each_state_has_a_word_that_leads_back_to_it() {
-        assertThat(Arrays.stream(RunState.values()).map(state -> RunState.of(state.word())))
+        assertThat(Arrays.stream(RunState.values()).map(state -> RunState.of(state.label())))
                 .containsExactly(RunState.values());
         assertThat(RunState.of("needs-person")).isEqualTo(RunState.NEEDS_PERSON);
         assertThatThrownBy(() -> RunState.of("DONE")).hasMessage("no state of a run: DONE");
@@ -61,8 +61,8 @@ final class RunWordsTest {
     void a_run_is_shown_where_it_was_asked_for_and_in_one_place_of_each_other_chat() {
         var mirror = new Place("slack:C024BE91L", "");
         var proposed = new RunEvent.Proposed(SampleRuns.request(), SampleRuns.PLACE, List.of(mirror));
-        var run = Progress.of(
-                List.of(new Entry(SampleRuns.RUN, 1, SampleRuns.request().posted(), proposed)));
+        var run = RunProgress.of(
+                List.of(new RunEntry(SampleRuns.RUN, 1, SampleRuns.request().posted(), proposed)));
         assertThat(run.places()).containsExactly(SampleRuns.PLACE, mirror);
         assertThat(run.placeIn("slack")).contains(mirror);
         assertThat(run.placeIn("console")).contains(SampleRuns.PLACE);
@@ -71,17 +71,17 @@ final class RunWordsTest {
 
     @Test
     void a_checkpoint_is_read_as_it_is_said() {
-        var whole = new Checkpoint(412, "9f3c2ab1".repeat(8));
-        assertThat(whole.text()).isEqualTo("412:" + "9f3c2ab1".repeat(4));
-        assertThat(Checkpoint.of(whole.text())).contains(new Checkpoint(412, "9f3c2ab1".repeat(4)));
-        var ended = new Checkpoint(412, "9f3c2ab1".repeat(8), "77b0e1d2".repeat(8));
-        assertThat(Checkpoint.of(ended.text()))
-                .contains(new Checkpoint(412, "9f3c2ab1".repeat(4), "77b0e1d2".repeat(4)));
-        assertThat(Checkpoint.of("412:" + "a".repeat(15))).isEmpty();
-        assertThat(Checkpoint.of("412:" + "a".repeat(16) + ":")).isEmpty();
-        assertThat(Checkpoint.of("412:" + "a".repeat(65))).isEmpty();
-        assertThat(Checkpoint.of("412:" + "g".repeat(16))).isEmpty();
-        assertThat(Checkpoint.of("a".repeat(32))).isEmpty();
-        assertThat(new Checkpoint(1, "abcd").text()).isEqualTo("1:abcd");
+        var whole = new AuditCheckpoint(412, "9f3c2ab1".repeat(8));
+        assertThat(whole.toShortText()).isEqualTo("412:" + "9f3c2ab1".repeat(4));
+        assertThat(AuditCheckpoint.parse(whole.toShortText())).contains(new AuditCheckpoint(412, "9f3c2ab1".repeat(4)));
+        var ended = new AuditCheckpoint(412, "9f3c2ab1".repeat(8), "77b0e1d2".repeat(8));
+        assertThat(AuditCheckpoint.parse(ended.toShortText()))
+                .contains(new AuditCheckpoint(412, "9f3c2ab1".repeat(4), "77b0e1d2".repeat(4)));
+        assertThat(AuditCheckpoint.parse("412:" + "a".repeat(15))).isEmpty();
+        assertThat(AuditCheckpoint.parse("412:" + "a".repeat(16) + ":")).isEmpty();
+        assertThat(AuditCheckpoint.parse("412:" + "a".repeat(65))).isEmpty();
+        assertThat(AuditCheckpoint.parse("412:" + "g".repeat(16))).isEmpty();
+        assertThat(AuditCheckpoint.parse("a".repeat(32))).isEmpty();
+        assertThat(new AuditCheckpoint(1, "abcd").toShortText()).isEqualTo("1:abcd");
     }
 }

@@ -31,20 +31,20 @@ public final class SampleRuns {
         return new Request(plan, rule, POSTED, POSTED.plus(rule.expires()));
     }
 
-    public static Progress progress(String words) {
-        return Progress.of(entries(words));
+    public static RunProgress progress(String words) {
+        return RunProgress.of(entries(words));
     }
 
-    public static List<Entry> entries(String words) {
+    public static List<RunEntry> entries(String words) {
         var events = new ArrayList<RunEvent>(List.of(new RunEvent.Proposed(request(), PLACE)));
         if (!words.isBlank()) {
             for (var word : words.strip().split("\\s+", -1)) {
                 events.addAll(events(word));
             }
         }
-        var entries = new ArrayList<Entry>();
+        var entries = new ArrayList<RunEntry>();
         for (var event : events) {
-            entries.add(new Entry(RUN, entries.size() + 1L, POSTED.plusSeconds(entries.size()), event));
+            entries.add(new RunEntry(RUN, entries.size() + 1L, POSTED.plusSeconds(entries.size()), event));
         }
         return entries;
     }

@@ -11,8 +11,8 @@ final class SliceTest {
     void lines_that_are_all_kept_are_said_with_where_they_are() {
         var slice = new Slice("node2.log", 100, 164, 3, 0, SUM);
         assertThat(slice.length()).isEqualTo(64);
-        assertThat(slice.received()).isEqualTo(3);
-        assertThat(slice.words())
+        assertThat(slice.receivedLines()).isEqualTo(3);
+        assertThat(slice.describe())
                 .isEqualTo("[3 lines are in the file node2.log of the bot's folder host-logs, from byte 100 to 164,"
                         + " SHA-256 " + SUM + "]");
     }
@@ -20,8 +20,8 @@ final class SliceTest {
     @Test
     void lines_that_are_kept_in_part_are_said_with_how_many_are_not() {
         var slice = new Slice("node2.log", 100, 164, 3, 4, SUM);
-        assertThat(slice.received()).isEqualTo(7);
-        assertThat(slice.words())
+        assertThat(slice.receivedLines()).isEqualTo(7);
+        assertThat(slice.describe())
                 .startsWith("[3 lines are in the file node2.log")
                 .endsWith(SUM + "] [4 lines came faster or more than could be kept; read them on the host]");
     }
@@ -29,8 +29,8 @@ final class SliceTest {
     @Test
     void lines_that_are_not_kept_at_all_name_no_file() {
         var slice = new Slice("", 0, 0, 0, 4, "");
-        assertThat(slice.words())
+        assertThat(slice.describe())
                 .isEqualTo("[4 lines came faster or more than could be kept; read them on the host]")
-                .isEqualTo(slice.notKept());
+                .isEqualTo(slice.describeDropped());
     }
 }

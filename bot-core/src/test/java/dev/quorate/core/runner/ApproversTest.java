@@ -16,11 +16,11 @@ import dev.quorate.core.rehearsal.MemoryOutbox;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.SampleRuns;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +54,7 @@ final class ApproversTest {
         return new ApproverVerifier(new MemoryPeople(people), notifier);
     }
 
-    private Optional<String> objection(Progress run) {
+    private Optional<String> objection(RunProgress run) {
         return approverCheck().findObjection(run, ROOMS);
     }
 
@@ -159,18 +159,18 @@ final class ApproversTest {
                 "bob", account, SampleRuns.request().plan().digest(), NOW, Optional.empty(), Optional.empty());
     }
 
-    private static Progress run(Place place, Vote... votes) {
+    private static RunProgress run(Place place, Vote... votes) {
         return run(1, place, votes);
     }
 
-    private static Progress run(int approvals, Place place, Vote... votes) {
+    private static RunProgress run(int approvals, Place place, Vote... votes) {
         var rule = new Rule(approvals, Set.of("leads", "etcd-oncall"), Duration.ofMinutes(15), false, false);
         var request = new Request(Plans.replace(), rule, NOW, NOW.plus(rule.expires()));
         var events = new ArrayList<RunEvent>(List.of(new RunEvent.Proposed(request, place)));
         Arrays.stream(votes).map(RunEvent.Voted::new).forEach(events::add);
-        var entries = new ArrayList<Entry>();
-        events.forEach(event -> entries.add(new Entry(SampleRuns.RUN, entries.size() + 1L, NOW, event)));
-        return Progress.of(entries);
+        var entries = new ArrayList<RunEntry>();
+        events.forEach(event -> entries.add(new RunEntry(SampleRuns.RUN, entries.size() + 1L, NOW, event)));
+        return RunProgress.of(entries);
     }
 
     /// A chat that vouches for its users as scripted, and records each account and place it was asked about.

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.store.HostOutputSpool;
-import dev.quorate.core.run.GapMarker;
+import dev.quorate.core.run.OutputGapMarker;
 import dev.quorate.core.run.Slice;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class JournalBatcherTest {
     @Test
     void what_is_missing_in_a_flood_is_told_with_its_count() {
         say(0, SHARE);
-        voice.line.accept(GapMarker.of("4711 lines were suppressed"));
+        voice.line.accept(OutputGapMarker.of("4711 lines were suppressed"));
         say(SHARE, 3_000);
         var last = listening.take().beyond().orElseThrow().last();
         assertThat(last).hasSize(21).startsWith("[quorate: 4711 lines were suppressed]", "line 2980");

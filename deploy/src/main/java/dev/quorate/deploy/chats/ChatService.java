@@ -10,7 +10,7 @@ import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.deploy.yaml.SecretFile;
 import java.io.IOException;
 import java.util.List;
@@ -47,7 +47,7 @@ public interface ChatService {
     record Dependencies(
             Store store,
             BiFunction<String, Request, List<String>> approvers,
-            Function<Progress, Url> via,
+            Function<RunProgress, Url> via,
             Clock clock,
             Optional<WebPageAddress> page) {
         RemoteChat.Dependencies of(String chat) {

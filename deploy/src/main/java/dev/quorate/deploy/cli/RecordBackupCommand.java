@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.journal.Backup;
@@ -36,7 +36,7 @@ record RecordBackupCommand(Arguments given, Clock clock, Streams streams) implem
         });
     }
 
-    private Checkpoint written(Backup backup, SqlJournal journal, Optional<String> key) {
+    private AuditCheckpoint written(Backup backup, SqlJournal journal, Optional<String> key) {
         try (var _ = streams.waiting("copying the record")) {
             return backup.write(journal, key, clock.now());
         }

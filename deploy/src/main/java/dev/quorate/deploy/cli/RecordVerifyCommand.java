@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.RecordFile;
 import dev.quorate.deploy.store.LostEvents;
@@ -42,7 +42,7 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
                         .withJournal(journal -> told("the record", verified(journal, witness), older(journal))));
     }
 
-    private int ofBackup(Path file, Optional<Checkpoint> witness) {
+    private int ofBackup(Path file, Optional<AuditCheckpoint> witness) {
         try (var journal = SqliteJournal.openForReading(file)) {
             return told(file.toString(), verified(journal, witness), doubts(file, journal));
         } catch (StoreException e) {
@@ -66,22 +66,22 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
                 .orElse("");
     }
 
-    private Checkpoint checkpoint(String typed) {
-        return Checkpoint.of(typed)
+    private AuditCheckpoint checkpoint(String typed) {
+        return AuditCheckpoint.parse(typed)
                 .orElseThrow(() ->
                         given.wrong("--checkpoint must be a position and one or two hashes of 16 to 64 hex digits,"
                                 + " separated by colons. Copy it from the chat."));
     }
 
     /// Returns a caveat for checkpoints from older versions, which lack the hash over the run.
-    private static String unproven(Optional<Checkpoint> witness) {
+    private static String unproven(Optional<AuditCheckpoint> witness) {
         return witness.filter(kept -> kept.ofRun().isEmpty())
                 .map(kept -> ". This old checkpoint proves only the event at " + kept.position()
                         + ". To prove the others, verify the store with it.")
                 .orElse("");
     }
 
-    private Verification verified(SqlJournal journal, Optional<Checkpoint> witness) {
+    private Verification verified(SqlJournal journal, Optional<AuditCheckpoint> witness) {
         try (var _ = streams.waiting("verifying the record")) {
             return journal.verify(witness);
         }

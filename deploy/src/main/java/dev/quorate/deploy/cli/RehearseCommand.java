@@ -8,7 +8,7 @@ import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.deploy.wiring.QuietLog;
 import dev.quorate.journal.SqliteJournal;
@@ -81,7 +81,7 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
         if (say("alice", "replace member 10.0.1.2 because its disk was wiped", "--no-wait") != Exit.GOOD) {
             return Exit.BAD;
         }
-        var plan = Progress.of(auditRecord.entries(auditRecord.runs().getFirst()))
+        var plan = RunProgress.of(auditRecord.entries(auditRecord.runs().getFirst()))
                 .digest()
                 .brief();
         var code = say("bob", "approve " + plan);

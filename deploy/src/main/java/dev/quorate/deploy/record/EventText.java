@@ -25,7 +25,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.Heard output -> hostOutput(output);
             case RunEvent.Spilled(var last, var slice) -> {
                 var lines = new ArrayList<>(hostOutput(last));
-                lines.add(last.mark() + ", " + last.host() + " | " + slice.words());
+                lines.add(last.mark() + ", " + last.host() + " | " + slice.describe());
                 yield lines;
             }
             default -> List.of(line(event));
@@ -71,7 +71,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.NeedsPerson(var why, var choices) ->
                 "needs a person: " + why + said(String.join(" or ", choices));
             case RunEvent.Heard(var mark, var host, var lines) -> mark + ", " + host + " | " + lines.size() + " lines";
-            case RunEvent.Spilled(var last, var slice) -> last.mark() + ", " + last.host() + " | " + slice.words();
+            case RunEvent.Spilled(var last, var slice) -> last.mark() + ", " + last.host() + " | " + slice.describe();
             case RunEvent.StopAsked(var person, var account) -> who(person, account) + " asked to stop";
             case RunEvent.Stopped(var left) -> "stopped" + said(left);
             case RunEvent.Resumed(var person, var account) -> who(person, account) + " resumed it";
@@ -82,7 +82,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.Parked(var left) -> "the bot went down in good order" + said(left);
             case RunEvent.Recovered(var where) -> "the bot came back" + said(where);
             case RunEvent.Closed(var state, var summary) ->
-                (state == RunState.DENIED ? "ended" : state.word()) + " after " + Amounts.duration(total)
+                (state == RunState.DENIED ? "ended" : state.label()) + " after " + Amounts.duration(total)
                         + said(summary);
         };
     }

@@ -9,9 +9,9 @@ import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.IncidentRecord;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// Everything that happened in one incident: its own events, and the decisions and results of its plans.
 ///
 /// - `runs`: the entries of each plan that can be read
-public record IncidentHistory(Incident incident, List<List<Entry>> runs) {
+public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
 
     /// `event` is the name of its kind.
     record Moment(Instant at, String event, String text) {}
@@ -41,7 +41,7 @@ public record IncidentHistory(Incident incident, List<List<Entry>> runs) {
                         .toList());
     }
 
-    private static List<Entry> entries(IncidentEvent.PlanAsked plan, AuditRecord auditRecord) {
+    private static List<RunEntry> entries(IncidentEvent.PlanAsked plan, AuditRecord auditRecord) {
         try {
             return auditRecord.entries(plan.run());
         } catch (AuditRecord.StoreException _) {
@@ -50,7 +50,7 @@ public record IncidentHistory(Incident incident, List<List<Entry>> runs) {
     }
 
     IncidentSummary summary() {
-        return new IncidentSummary(incident, runs.stream().map(Progress::of).toList());
+        return new IncidentSummary(incident, runs.stream().map(RunProgress::of).toList());
     }
 
     /// Such as `Incident 4c1d9e07 on prod`.
@@ -71,8 +71,8 @@ public record IncidentHistory(Incident incident, List<List<Entry>> runs) {
     }
 
     /// The steps and the hosts' output stay in the run's own part.
-    private static Stream<Moment> decisions(List<Entry> run) {
-        var plan = Progress.of(run.subList(0, 1)).digest().brief();
+    private static Stream<Moment> decisions(List<RunEntry> run) {
+        var plan = RunProgress.of(run.subList(0, 1)).digest().brief();
         return RunHistory.of(run).told().stream()
                 .filter(told -> !RunHistory.isAboutStep(told.entry().event()))
                 .map(told -> new Moment(

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.record;
 
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.http.page.RunTexts;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -10,21 +10,21 @@ import java.util.function.UnaryOperator;
 public record PageTexts(Store store) implements RunTexts {
 
     @Override
-    public List<Told> history(List<Entry> run) {
+    public List<Told> history(List<RunEntry> run) {
         return RunHistory.of(run).told();
     }
 
     @Override
-    public String markdown(List<Entry> run, UnaryOperator<String> veil) {
+    public String markdown(List<RunEntry> run, UnaryOperator<String> veil) {
         return String.join("\n", export(run, veil).markdown()) + "\n";
     }
 
     @Override
-    public String html(List<Entry> run, UnaryOperator<String> veil) {
+    public String html(List<RunEntry> run, UnaryOperator<String> veil) {
         return String.join("\n", export(run, veil).html()) + "\n";
     }
 
-    private RunExport export(List<Entry> run, UnaryOperator<String> veil) {
+    private RunExport export(List<RunEntry> run, UnaryOperator<String> veil) {
         return new RunExport(run, List.of(), veil).withIncidents(store.incidents(), store.journal());
     }
 }

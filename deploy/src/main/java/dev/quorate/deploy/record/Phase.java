@@ -2,7 +2,7 @@ package dev.quorate.deploy.record;
 
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -13,14 +13,14 @@ import java.util.Locale;
 
 /// A stretch of a run: the wait for votes, a step, or a wait for a person.
 record Phase(Instant began, Duration took, String what) {
-    static List<Phase> of(List<Entry> entries, Plan plan) {
+    static List<Phase> of(List<RunEntry> entries, Plan plan) {
         var phases = new ArrayList<Phase>();
         var began = entries.getFirst().at();
         for (var entry : entries) {
             var ended = switch (entry.event()) {
                 case RunEvent.Permitted _ -> "Waiting for approval";
                 case RunEvent.Verified(var mark, _, _, _, _, _) ->
-                    (mark.isBack() ? "Taking back " : "") + mark.step() + ". "
+                    (mark.isUndo() ? "Taking back " : "") + mark.step() + ". "
                             + plan.step(mark.step()).title();
                 case RunEvent.NeedsPerson(var why, _) -> "Stuck: " + why;
                 case RunEvent.Resumed(var person, _) -> "Stopped, until " + person + " resumed it";
@@ -28,7 +28,7 @@ record Phase(Instant began, Duration took, String what) {
                 case RunEvent.AbortAsked(var person, _) -> "Waiting, until " + person + " aborted";
                 case RunEvent.Recovered _ -> "The bot was away";
                 case RunEvent.Closed(var state, _) ->
-                    state == RunState.DENIED ? "Waiting for approval" : "Until the end: " + state.word();
+                    state == RunState.DENIED ? "Waiting for approval" : "Until the end: " + state.label();
                 default -> "";
             };
             if (!ended.isEmpty()) {

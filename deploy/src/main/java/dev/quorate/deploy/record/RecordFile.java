@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.journal.SealedEvent;
 import dev.quorate.journal.Verification;
 import java.io.IOException;
@@ -32,10 +32,10 @@ public final class RecordFile {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
-    private final Optional<Checkpoint> witness;
+    private final Optional<AuditCheckpoint> witness;
     private String format = "";
     private String run = "";
-    private Checkpoint said = Checkpoint.EMPTY;
+    private AuditCheckpoint said = AuditCheckpoint.EMPTY;
     private long events;
     private String ofRun = "";
     private Optional<SealedEvent> last = Optional.empty();
@@ -47,14 +47,14 @@ public final class RecordFile {
 
     private final Set<String> includedPlans = new TreeSet<>();
 
-    private RecordFile(Optional<Checkpoint> witness, boolean isPlanOfIncident) {
+    private RecordFile(Optional<AuditCheckpoint> witness, boolean isPlanOfIncident) {
         this.isPlanOfIncident = isPlanOfIncident;
         this.witness = witness;
     }
 
     /// `witness` must be a checkpoint at one of this run's events, such as the one in the run's last message. The
     /// export cannot verify any other.
-    public static Verification verify(Path file, Optional<Checkpoint> witness) {
+    public static Verification verify(Path file, Optional<AuditCheckpoint> witness) {
         try (var json = JSON.createParser(file.toFile())) {
             var read = new RecordFile(witness, false);
             read.all(json);
@@ -120,8 +120,9 @@ public final class RecordFile {
         }
     }
 
-    private static Checkpoint checkpoint(JsonNode json) {
-        return new Checkpoint(json.path("position").asLong(), json.path("head").asText());
+    private static AuditCheckpoint checkpoint(JsonNode json) {
+        return new AuditCheckpoint(
+                json.path("position").asLong(), json.path("head").asText());
     }
 
     private void event(JsonNode json) {

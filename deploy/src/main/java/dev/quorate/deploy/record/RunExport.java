@@ -10,10 +10,10 @@ import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.IncidentRecord;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.journal.SealedEvent;
 import dev.quorate.journal.SqlJournal;
 import java.util.ArrayList;
@@ -28,25 +28,25 @@ public final class RunExport {
     private static final Logger LOG = LoggerFactory.getLogger(RunExport.class);
 
     private final RunHistory story;
-    private final Progress last;
-    private final List<Entry> entries;
+    private final RunProgress last;
+    private final List<RunEntry> entries;
     private final List<SealedEvent> sealed;
     private final UnaryOperator<String> veil;
     private final Markup markup;
     private final List<IncidentExport> incidents = new ArrayList<>();
 
     /// Both lists must hold all events of one run.
-    public RunExport(List<Entry> entries, List<SealedEvent> sealed) {
+    public RunExport(List<RunEntry> entries, List<SealedEvent> sealed) {
         this(entries, sealed, UnaryOperator.identity());
     }
 
     /// For Markdown and HTML, `sealed` may be empty, and texts are redacted.
-    RunExport(List<Entry> entries, List<SealedEvent> sealed, UnaryOperator<String> veil) {
+    RunExport(List<RunEntry> entries, List<SealedEvent> sealed, UnaryOperator<String> veil) {
         this.veil = veil;
         markup = new Markup(veil);
         this.story = RunHistory.of(entries);
         this.entries = List.copyOf(entries);
-        this.last = Progress.of(entries);
+        this.last = RunProgress.of(entries);
         this.sealed = List.copyOf(sealed);
     }
 
@@ -64,7 +64,7 @@ public final class RunExport {
 
     /// Returns the input for `quorate record verify FILE`: every event as stored, with position, hashes and text.
     ObjectNode json() {
-        return json(last.run(), last.digest().hex(), last.state().word(), sealed, story.lines());
+        return json(last.run(), last.digest().hex(), last.state().label(), sealed, story.lines());
     }
 
     /// Like `json`. For a run that this version cannot read, it has the reason instead of the text.
@@ -148,7 +148,7 @@ public final class RunExport {
     }
 
     private String title() {
-        return last.request().plan().title() + ": " + last.word();
+        return last.request().plan().title() + ": " + last.stateLabel();
     }
 
     private static String embedded(PngImage picture) {
@@ -188,7 +188,7 @@ public final class RunExport {
     private List<String> facts() {
         var asked = (RunEvent.Proposed) story.first().event();
         var facts = new ArrayList<>(List.of(
-                "State: " + last.word(),
+                "State: " + last.stateLabel(),
                 "Plan: " + last.digest().hex(),
                 "Cluster: " + last.request().plan().ask().cluster() + ", id "
                         + last.request().plan().clusterId(),

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.notice.PlanPlainText;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.http.page.RunTexts;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import java.util.Optional;
 /// Everything that happened in one run, in order: each event with its time, in words, or as JSON.
 public final class RunHistory {
     /// An event with the run's progress after it, and its lines of text.
-    private record Told(Entry entry, Progress now, List<String> lines) {}
+    private record Told(RunEntry entry, RunProgress now, List<String> lines) {}
 
     private final List<Told> told;
     private final Plan plan;
@@ -33,14 +33,14 @@ public final class RunHistory {
     }
 
     /// `entries` must be all entries of one run, starting with its proposal.
-    public static RunHistory of(List<Entry> entries) {
-        var progress = Progress.of(entries.subList(0, 1));
+    public static RunHistory of(List<RunEntry> entries) {
+        var progress = RunProgress.of(entries.subList(0, 1));
         var plan = progress.request().plan();
         var begun = new HashMap<Mark, Instant>();
         var since = entries.getFirst().at();
         var told = new ArrayList<Told>();
         for (var entry : entries) {
-            progress = told.isEmpty() ? progress : progress.with(entry);
+            progress = told.isEmpty() ? progress : progress.withEntry(entry);
             since = entry.event() instanceof RunEvent.Permitted ? entry.at() : since;
             var text = new EventText(plan, took(entry, begun), Duration.between(since, entry.at()));
             told.add(new Told(entry, progress, text.lines(entry.event())));
@@ -49,7 +49,7 @@ public final class RunHistory {
     }
 
     /// Returns the time since the step started. If it was restarted, the last start counts.
-    private static Optional<Duration> took(Entry entry, Map<Mark, Instant> begun) {
+    private static Optional<Duration> took(RunEntry entry, Map<Mark, Instant> begun) {
         if (entry.event() instanceof RunEvent.Intended(var mark)) {
             begun.put(mark, entry.at());
         }
@@ -63,7 +63,7 @@ public final class RunHistory {
         var last = told.getLast();
         var lines = new ArrayList<String>();
         lines.add("run " + last.entry().run() + " - " + plan.title() + " in "
-                + plan.ask().cluster() + " - " + last.now().word());
+                + plan.ask().cluster() + " - " + last.now().stateLabel());
         lines.add("plan " + plan.digest().hex());
         PlanPlainText.of(plan).lines().map(TextEscaper::escapeLine).forEach(lines::add);
         lines.add("");
@@ -91,7 +91,7 @@ public final class RunHistory {
                 .toList();
     }
 
-    Entry first() {
+    RunEntry first() {
         return told.getFirst().entry();
     }
 
@@ -102,7 +102,7 @@ public final class RunHistory {
                 .toList();
     }
 
-    private static String stamp(Entry entry) {
+    private static String stamp(RunEntry entry) {
         return String.format(Locale.ROOT, "%4d  %s  ", entry.sequence(), Times.milli(entry.at()));
     }
 
@@ -118,7 +118,7 @@ public final class RunHistory {
                 .put("plan", plan.digest().brief())
                 .put("run", entry.run().value())
                 .put("step", mark(entry.event()).map(Mark::step).orElse(null))
-                .put("state", event.now().state().word())
+                .put("state", event.now().state().label())
                 .put("text", line)
                 .put("sequence", entry.sequence())
                 .put("event", entry.event().getClass().getSimpleName());

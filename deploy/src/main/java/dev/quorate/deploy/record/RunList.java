@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.journal.RunHeading;
 import dev.quorate.journal.SqlJournal;
@@ -79,8 +79,8 @@ public final class RunList {
         }
     }
 
-    private static Row row(List<Entry> entries) {
-        var run = Progress.of(entries);
+    private static Row row(List<RunEntry> entries) {
+        var run = RunProgress.of(entries);
         var at = entries.getFirst().at();
         var plan = run.request().plan();
         return row(
@@ -93,13 +93,13 @@ public final class RunList {
                         Optional.empty()),
                 at,
                 new RunHeading.End(
-                        run.state().word(), plan.title(), run.request().asker()),
-                run.word());
+                        run.state().label(), plan.title(), run.request().asker()),
+                run.stateLabel());
     }
 
     /// A plan that was withdrawn is stored as denied. Only its votes tell the two apart.
     private static boolean isPlain(RunHeading.End end) {
-        return !end.state().equals(RunState.DENIED.word());
+        return !end.state().equals(RunState.DENIED.label());
     }
 
     /// `word` is the state as people read it.

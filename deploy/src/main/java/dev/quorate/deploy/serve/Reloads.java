@@ -3,7 +3,7 @@ package dev.quorate.deploy.serve;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.deploy.config.Configuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,7 @@ public final class Reloads {
 
     private record Told(Failure failure, Duration at) {}
 
-    private record Left(Checkpoint end, Duration at) {}
+    private record Left(AuditCheckpoint end, Duration at) {}
 
     public Reloads(Clock clock) {
         this.clock = clock;
@@ -80,17 +80,17 @@ public final class Reloads {
     }
 
     /// Notes the last event of a bot that has stopped.
-    synchronized void leave(Checkpoint end) {
+    synchronized void leave(AuditCheckpoint end) {
         left = Optional.of(new Left(end, clock.elapsed()));
     }
 
     /// Returns that event to the next bot.
-    synchronized Optional<Checkpoint> leftAt() {
+    synchronized Optional<AuditCheckpoint> leftAt() {
         return left.map(Left::end);
     }
 
     /// Whether this is the last event of a bot that was stopped for a reload just now.
-    synchronized boolean isHandedOver(Checkpoint end) {
+    synchronized boolean isHandedOver(AuditCheckpoint end) {
         return attempt.isPresent()
                 && left.filter(last -> last.end().equals(end))
                         .filter(last -> clock.elapsed().minus(last.at()).compareTo(AT_ONCE) < 0)

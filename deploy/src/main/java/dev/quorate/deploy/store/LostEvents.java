@@ -1,7 +1,7 @@
 package dev.quorate.deploy.store;
 
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.journal.Bookmark;
 import dev.quorate.journal.SqlJournal;
@@ -24,7 +24,7 @@ public final class LostEvents {
     /// Returns the evidence as whole sentences.
     ///
     /// - `remembered`: the last event that this process wrote
-    public static Optional<String> in(SqlJournal journal, Bookmark bookmark, Optional<Checkpoint> remembered) {
+    public static Optional<String> in(SqlJournal journal, Bookmark bookmark, Optional<AuditCheckpoint> remembered) {
         var restored = journal.backedUpAt().map(at -> "It is a backup from " + Utc.day(at) + ".");
         var missing = Stream.concat(remembered.stream(), bookmark.read().stream())
                 .filter(last -> !journal.has(last))

@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.run.RunProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -61,10 +61,10 @@ final class CrashAudit {
     }
 
     /// A recovery may stop and unmask its survivor twice; everything else happens once.
-    private static long planned(String act, List<Entry> entries) {
+    private static long planned(String act, List<RunEntry> entries) {
         return Math.max(
                 1,
-                Progress.of(entries).request().plan().steps().stream()
+                RunProgress.of(entries).request().plan().steps().stream()
                         .filter(step -> isRepeatable(step.action(), act))
                         .count());
     }
@@ -77,13 +77,13 @@ final class CrashAudit {
                         && act.equals("UnmaskAndReload " + started));
     }
 
-    private void record(List<Entry> entries) {
+    private void record(List<RunEntry> entries) {
         expect(
                 IntStream.range(0, entries.size()).allMatch(i -> entries.get(i).sequence() == i + 1),
                 "the record has a gap");
         expect(List.of("done", "needs-person").contains(end), "it ended as: " + end);
         expect(
-                !entries.isEmpty() && Progress.of(entries).state().word().equals(end),
+                !entries.isEmpty() && RunProgress.of(entries).state().label().equals(end),
                 "the record does not say that it ended as: " + end);
     }
 

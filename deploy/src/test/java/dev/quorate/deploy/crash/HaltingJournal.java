@@ -2,10 +2,10 @@ package dev.quorate.deploy.crash;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,18 +14,18 @@ import java.util.Optional;
 final class HaltingJournal implements AuditRecord {
     private final AuditRecord auditRecord;
     private final Halts halts;
-    private Optional<Progress> newest;
+    private Optional<RunProgress> newest;
 
     HaltingJournal(AuditRecord auditRecord, Halts halts) {
         this.auditRecord = auditRecord;
         this.halts = halts;
         newest = Optional.of(StateFolder.entries(auditRecord))
                 .filter(entries -> !entries.isEmpty())
-                .map(Progress::of);
+                .map(RunProgress::of);
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
+    public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         halts.at("before " + (after + 1) + " " + words(event));
         var entry = auditRecord.append(run, after, at, event, outboxEntries);
         halts.at("after " + (after + 1) + " " + words(event));
@@ -33,17 +33,18 @@ final class HaltingJournal implements AuditRecord {
         return entry;
     }
 
-    private synchronized void happened(Entry entry) {
-        newest = Optional.of(newest.map(progress -> progress.with(entry)).orElseGet(() -> Progress.of(List.of(entry))));
+    private synchronized void happened(RunEntry entry) {
+        newest = Optional.of(
+                newest.map(progress -> progress.withEntry(entry)).orElseGet(() -> RunProgress.of(List.of(entry))));
     }
 
     /// Returns the progress of the run that this bot found or began.
-    synchronized Optional<Progress> newest() {
+    synchronized Optional<RunProgress> newest() {
         return newest;
     }
 
     @Override
-    public List<Entry> entries(RunId run) {
+    public List<RunEntry> entries(RunId run) {
         return auditRecord.entries(run);
     }
 
@@ -79,7 +80,7 @@ final class HaltingJournal implements AuditRecord {
             case RunEvent.Rebooted(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Heard(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Spilled(var last, _) -> kind + " " + last.mark();
-            case RunEvent.Closed(var state, _) -> kind + " " + state.word();
+            case RunEvent.Closed(var state, _) -> kind + " " + state.label();
             case RunEvent.Proposed _,
                     RunEvent.Voted _,
                     RunEvent.VoteRefused _,

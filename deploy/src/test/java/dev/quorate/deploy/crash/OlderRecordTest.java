@@ -10,10 +10,10 @@ import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
@@ -64,7 +64,7 @@ final class OlderRecordTest {
         }
     }
 
-    private List<Entry> finished(Operation operation, KeptCluster cluster) throws InterruptedException {
+    private List<RunEntry> finished(Operation operation, KeptCluster cluster) throws InterruptedException {
         try (var bot = new Restarted(List.of(), cluster, RecordContinuity.UNKNOWN)) {
             bot.says("alice", operation.ask() + " because it is time");
             bot.chat.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
@@ -79,7 +79,7 @@ final class OlderRecordTest {
         private final ScriptedChat chat = new ScriptedChat("console");
         private final Engine engine;
 
-        Restarted(List<Entry> record, KeptCluster cluster, RecordContinuity continuity) throws InterruptedException {
+        Restarted(List<RunEntry> record, KeptCluster cluster, RecordContinuity continuity) throws InterruptedException {
             record.forEach(entry -> journal.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event()));
             engine = RehearsalBot.builder(clock, journal.toStore())
                     .clusters(List.of(cluster.watched(List.of(ROOM.room()))))
@@ -100,7 +100,7 @@ final class OlderRecordTest {
         /// Returns when the order has been refused, or the run rests again.
         void orders(String text) throws InterruptedException {
             var before = run();
-            if (!before.state().over()) {
+            if (!before.state().isOver()) {
                 var refusals = refusals();
                 says("bob", text);
                 chat.await(
@@ -123,8 +123,8 @@ final class OlderRecordTest {
                     .count();
         }
 
-        Progress run() {
-            return Progress.of(StateFolder.entries(journal));
+        RunProgress run() {
+            return RunProgress.of(StateFolder.entries(journal));
         }
 
         @Override

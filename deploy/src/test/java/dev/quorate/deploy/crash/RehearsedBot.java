@@ -11,7 +11,7 @@ import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
@@ -93,7 +93,7 @@ final class RehearsedBot {
                         .map(told -> told.notice().text())
                         .findFirst()
                         .orElse(""));
-        halts.say("end " + state.word());
+        halts.say("end " + state.label());
     }
 
     /// Approves as each person who has not voted yet, one after the other.
@@ -111,7 +111,7 @@ final class RehearsedBot {
         }
     }
 
-    private void await(String what, Predicate<Progress> fits) {
+    private void await(String what, Predicate<RunProgress> fits) {
         Await.until(what, () -> journal.newest().filter(fits).isPresent());
     }
 

@@ -3,7 +3,7 @@ package dev.quorate.deploy.crash;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
@@ -36,7 +36,7 @@ record StateFolder(Path path, Operation incident) {
     }
 
     /// The events of the newest run; none where nothing was ever written.
-    List<Entry> entries() {
+    List<RunEntry> entries() {
         if (!Files.exists(record())) {
             return List.of();
         }
@@ -45,16 +45,16 @@ record StateFolder(Path path, Operation incident) {
         }
     }
 
-    static List<Entry> entries(AuditRecord auditRecord) {
+    static List<RunEntry> entries(AuditRecord auditRecord) {
         return auditRecord.runs().stream().findFirst().map(auditRecord::entries).orElse(List.of());
     }
 
     /// Returns the clock time of a bot that starts `away` after the last known event.
-    Instant after(Duration away, List<Entry> entries) throws IOException {
+    Instant after(Duration away, List<RunEntry> entries) throws IOException {
         var happened = Files.exists(world())
                 ? Files.readAllLines(world()).stream().map(line -> Instant.parse(line.substring(0, line.indexOf('\t'))))
                 : Stream.<Instant>empty();
-        return Stream.concat(happened, entries.stream().map(Entry::at))
+        return Stream.concat(happened, entries.stream().map(RunEntry::at))
                 .max(Instant::compareTo)
                 .map(last -> last.plus(away))
                 .orElse(BEGINNING);

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.crash;
 
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +17,7 @@ final class Story {
     private final List<String> wrongs = new ArrayList<>();
     private final List<List<String>> lives = new ArrayList<>();
     private List<String> changes = List.of();
-    private List<Entry> found = List.of();
+    private List<RunEntry> found = List.of();
     private String end = "";
     private Duration away = Duration.ZERO;
     private boolean lossy;
@@ -56,7 +56,7 @@ final class Story {
         }
     }
 
-    private void nothingIsLost(List<Entry> now, long acknowledged) {
+    private void nothingIsLost(List<RunEntry> now, long acknowledged) {
         var fewer = now.size() != acknowledged;
         expect(!fewer, now.size() + " events are in the record, " + acknowledged + " were acknowledged");
         var others = now.size() < found.size() || !now.subList(0, found.size()).equals(found);
@@ -88,7 +88,7 @@ final class Story {
     }
 
     /// A bot that finds an open run says so before anything else.
-    private void saysFirst(BotProcess bot, List<Entry> now) {
+    private void saysFirst(BotProcess bot, List<RunEntry> now) {
         var open = !found.isEmpty() && !(found.getLast().event() instanceof RunEvent.Closed);
         if (open) {
             expect(

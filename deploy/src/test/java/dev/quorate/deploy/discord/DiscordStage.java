@@ -18,9 +18,9 @@ import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -125,8 +125,8 @@ final class DiscordStage implements AutoCloseable {
         return progress().request().plan().digest().hex();
     }
 
-    Progress progress() {
-        return Progress.of(store.journal().entries(run().orElseThrow()));
+    RunProgress progress() {
+        return RunProgress.of(store.journal().entries(run().orElseThrow()));
     }
 
     List<RunEvent> events() {

@@ -55,7 +55,7 @@ public record ForgedApprovals(ChatFixture fixture, long seed) {
         var scene = fixture.scene();
         fixture.presses(fixture.carol(), plan, Verb.APPROVE);
 
-        Await.until("the end of the run", () -> scene.state(plan).over());
+        Await.until("the end of the run", () -> scene.state(plan).isOver());
         assertThat(scene.state(plan)).isEqualTo(RunState.DONE);
         assertThat(scene.events(plan))
                 .filteredOn(event -> event instanceof RunEvent.Voted || event instanceof RunEvent.Permitted)

@@ -90,13 +90,13 @@ final class OrderForger {
             var way = plan.channel().equals(rooms.shared()) ? 0 : random.below(input.ways());
             told(verb.notHere(says(carol, verb, plan, way)));
         } else if (random.one(2)) {
-            owe(Verb.DENY, plan, carol, "Plan " + plan.brief() + " is " + state.word() + " already.");
+            owe(Verb.DENY, plan, carol, "Plan " + plan.brief() + " is " + state.label() + " already.");
             says(carol, Verb.DENY, plan, random.below(input.ways()));
         } else {
             var verb = random.any(List.of(Verb.STOP, Verb.RESUME, Verb.RETRY, Verb.ABORT).stream()
                     .filter(one -> !fitting(state).contains(one))
                     .toList());
-            owe(verb, plan, carol, "The run is " + state.word() + ", so `" + verb.word() + "` does not apply.");
+            owe(verb, plan, carol, "The run is " + state.label() + ", so `" + verb.word() + "` does not apply.");
             says(carol, verb, plan, random.below(input.ways()));
         }
     }

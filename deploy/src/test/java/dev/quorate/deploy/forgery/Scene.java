@@ -15,9 +15,9 @@ import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -117,7 +117,7 @@ public final class Scene implements AutoCloseable {
         console.await(told -> told.text().contains(words), Await.DEADLINE);
     }
 
-    public Optional<Progress> run(String cluster) {
+    public Optional<RunProgress> run(String cluster) {
         return runs().stream()
                 .map(this::progress)
                 .filter(run -> run.request().plan().ask().cluster().value().equals(cluster))
@@ -137,7 +137,7 @@ public final class Scene implements AutoCloseable {
     }
 
     public void awaits(OpenPlan plan, RunState state) {
-        Await.until(plan.cluster() + " to be " + state.word(), () -> state(plan) == state);
+        Await.until(plan.cluster() + " to be " + state.label(), () -> state(plan) == state);
     }
 
     /// Waits until every stored incoming message has been processed.
@@ -173,8 +173,8 @@ public final class Scene implements AutoCloseable {
         return List.copyOf(outbox.kept());
     }
 
-    private Progress progress(RunId run) {
-        return Progress.of(store.journal().entries(run));
+    private RunProgress progress(RunId run) {
+        return RunProgress.of(store.journal().entries(run));
     }
 
     @Override

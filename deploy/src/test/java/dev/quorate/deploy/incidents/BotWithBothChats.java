@@ -13,7 +13,7 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.journal.SqliteJournal;
@@ -133,9 +133,9 @@ final class BotWithBothChats implements AutoCloseable {
         return clusters.stream().mapToInt(cluster -> cluster.said().get()).sum();
     }
 
-    List<Progress> runs() {
+    List<RunProgress> runs() {
         return journal.runs().stream()
-                .map(run -> Progress.of(journal.entries(run)))
+                .map(run -> RunProgress.of(journal.entries(run)))
                 .toList();
     }
 
@@ -144,7 +144,7 @@ final class BotWithBothChats implements AutoCloseable {
         return store.outbox().metadata(chat, key).map(posted -> posted.substring(posted.indexOf(' ') + 1));
     }
 
-    boolean showsWhole(Progress run, boolean atSlack) {
+    boolean showsWhole(RunProgress run, boolean atSlack) {
         return atSlack ? slackChat.showsWholePlan(run.run()) : discordChat.showsWholePlan(run.run());
     }
 

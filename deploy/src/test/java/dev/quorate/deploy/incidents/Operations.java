@@ -1,6 +1,6 @@
 package dev.quorate.deploy.incidents;
 
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ final class Operations {
             figure("runs under way after the last vote", running());
             await(
                     "the ends",
-                    () -> runs().values().stream().allMatch(run -> run.state().over()));
+                    () -> runs().values().stream().allMatch(run -> run.state().isOver()));
             figure("commands of the flood", flood.typed());
             figure("commands of the flood a second", flood.perSecond());
         }
@@ -70,14 +70,16 @@ final class Operations {
                 runs().values().stream()
                         .filter(run -> run.state() == RunState.DONE)
                         .count());
-        figure("events", runs().values().stream().mapToLong(Progress::sequence).sum());
+        figure(
+                "events",
+                runs().values().stream().mapToLong(RunProgress::sequence).sum());
         await("all told", bot::isAllTold);
         figure("seconds to the last word", seconds());
         look();
     }
 
     /// Asks for a plan for each incident, and waits until all cards can be read and pressed.
-    private Map<Incident, Progress> asked(List<Incident> some) {
+    private Map<Incident, RunProgress> asked(List<Incident> some) {
         some.forEach(this::ask);
         await("a plan for each", () -> runs().keySet().containsAll(some));
         var proposed = runs();
@@ -89,7 +91,7 @@ final class Operations {
     }
 
     /// Warms up Java, which takes a second on first use.
-    private void drill(Map<Incident, Progress> some) throws InterruptedException, ExecutionException {
+    private void drill(Map<Incident, RunProgress> some) throws InterruptedException, ExecutionException {
         votes.all(some, BETWEEN_VOTES, votes::press);
         for (var time = 0; time < TIMES; time++) {
             votes.all(some, BETWEEN_VOTES, (incident, run) -> votes.say(incident, run, 2));
@@ -129,11 +131,11 @@ final class Operations {
         });
     }
 
-    private Map<Incident, Progress> runs() {
-        Map<String, Progress> byName = bot.runs().stream()
+    private Map<Incident, RunProgress> runs() {
+        Map<String, RunProgress> byName = bot.runs().stream()
                 .collect(Collectors.toMap(
                         run -> run.request().plan().ask().cluster().value(), run -> run));
-        var ordered = new LinkedHashMap<Incident, Progress>();
+        var ordered = new LinkedHashMap<Incident, RunProgress>();
         incidents.forEach(incident -> {
             var run = byName.get(incident.name());
             if (run != null) {

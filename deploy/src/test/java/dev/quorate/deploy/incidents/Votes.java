@@ -1,7 +1,7 @@
 package dev.quorate.deploy.incidents;
 
 import dev.quorate.chat.discord.api.MessageAt;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,11 +17,11 @@ import java.util.function.Supplier;
 record Votes(BotWithBothChats bot) {
     /// A user's action on a run; returns the latencies that the chat measured.
     interface Cast {
-        List<Long> of(Incident incident, Progress run);
+        List<Long> of(Incident incident, RunProgress run);
     }
 
     /// Casts one vote every `between`, without waiting for earlier ones: people do not wait for each other.
-    Latencies all(Map<Incident, Progress> runs, Duration between, Cast cast)
+    Latencies all(Map<Incident, RunProgress> runs, Duration between, Cast cast)
             throws InterruptedException, ExecutionException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var asked = new ArrayList<Future<List<Long>>>();
@@ -41,7 +41,7 @@ record Votes(BotWithBothChats bot) {
     }
 
     /// Votes with the card's button; in Discord it opens a form.
-    List<Long> press(Incident incident, Progress run) {
+    List<Long> press(Incident incident, RunProgress run) {
         var voter = incident.engineer(1);
         var digest = run.request().plan().digest().hex();
         if (incident.isAtSlack()) {
@@ -57,7 +57,7 @@ record Votes(BotWithBothChats bot) {
     }
 
     /// Votes by command on a run that is under way. The vote is too late, and the run's rooms are notified.
-    List<Long> say(Incident incident, Progress run, int beside) {
+    List<Long> say(Incident incident, RunProgress run, int beside) {
         var voter = incident.engineer(beside);
         var brief = run.request().plan().digest().brief();
         return List.of(
@@ -72,12 +72,12 @@ record Votes(BotWithBothChats bot) {
                                         ::answeredAfterNanos));
     }
 
-    boolean canBePressed(Incident incident, Progress run) {
+    boolean canBePressed(Incident incident, RunProgress run) {
         var chat = incident.isAtSlack() ? "slack" : "discord";
         return bot.metadata(chat, "card/" + run.run()).isPresent() && bot.showsWhole(run, incident.isAtSlack());
     }
 
-    private String card(Incident incident, Progress run) {
+    private String card(Incident incident, RunProgress run) {
         var posted = bot.metadata(incident.isAtSlack() ? "slack" : "discord", "card/" + run.run())
                 .orElseThrow();
         return incident.isAtSlack() ? posted : MessageAt.of(posted).id();

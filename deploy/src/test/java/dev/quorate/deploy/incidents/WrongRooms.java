@@ -1,6 +1,6 @@
 package dev.quorate.deploy.incidents;
 
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class WrongRooms {
     private final List<String> wrong = new ArrayList<>();
     private int bodies;
 
-    WrongRooms(BotWithBothChats bot, List<Progress> runs) {
+    WrongRooms(BotWithBothChats bot, List<RunProgress> runs) {
         this.bot = bot;
         clusterOfRun = runs.stream()
                 .collect(Collectors.toMap(

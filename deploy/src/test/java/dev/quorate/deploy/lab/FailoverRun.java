@@ -72,7 +72,7 @@ final class FailoverRun {
 
     private boolean rests() {
         var state = record.progress().state();
-        return state.over() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED;
+        return state.isOver() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED;
     }
 
     private boolean isDue() {

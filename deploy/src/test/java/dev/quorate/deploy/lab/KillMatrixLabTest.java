@@ -2,7 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
@@ -71,13 +71,13 @@ final class KillMatrixLabTest {
     }
 
     /// Kills the bot and returns the last event in its record.
-    private static Entry killed(LabBot bot, RunRecord record) throws InterruptedException {
+    private static RunEntry killed(LabBot bot, RunRecord record) throws InterruptedException {
         bot.kill();
         return record.entries().getLast();
     }
 
     /// Restarts the bot and returns how long it took to recover.
-    private static Duration saysWhereItStood(RunRecord record, Entry last, Instant back, LabBot bot)
+    private static Duration saysWhereItStood(RunRecord record, RunEntry last, Instant back, LabBot bot)
             throws InterruptedException {
         bot.restart();
         Await.until("Recovered", () -> record.entries().size() > last.sequence());
@@ -103,11 +103,11 @@ final class KillMatrixLabTest {
                 .startsWith("done: ");
     }
 
-    private static String row(KillMoment moment, Entry last, Duration said, RunRecord record) {
+    private static String row(KillMoment moment, RunEntry last, Duration said, RunRecord record) {
         var entries = record.entries();
         var how = entries.stream()
                 .skip(last.sequence())
-                .map(Entry::event)
+                .map(RunEntry::event)
                 .filter(event -> !(event instanceof RunEvent.Heard))
                 .map(event -> event.getClass().getSimpleName())
                 .limit(3)
@@ -116,7 +116,7 @@ final class KillMatrixLabTest {
         return "| " + moment + " | " + last.sequence() + " "
                 + last.event().getClass().getSimpleName() + " | "
                 + said.toMillis() + " ms | " + String.join(", ", how) + " | "
-                + record.progress().state().word() + " | " + rest.toSeconds() + " s |";
+                + record.progress().state().label() + " | " + rest.toSeconds() + " s |";
     }
 
     @AfterAll

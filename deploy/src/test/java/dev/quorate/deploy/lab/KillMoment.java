@@ -1,6 +1,6 @@
 package dev.quorate.deploy.lab;
 
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,13 +19,13 @@ record KillMoment(KillStory story, int events, boolean again) {
                 .mapToObj(at -> new KillMoment(story, at, at % 2 == 0));
     }
 
-    boolean isNow(List<Entry> entries) {
+    boolean isNow(List<RunEntry> entries) {
         return counted(entries).count() >= events;
     }
 
-    static Stream<RunEvent> counted(List<Entry> entries) {
+    static Stream<RunEvent> counted(List<RunEntry> entries) {
         return entries.stream()
-                .map(Entry::event)
+                .map(RunEntry::event)
                 .filter(event -> !(event instanceof RunEvent.Heard)
                         && !(event instanceof RunEvent.Spilled)
                         && !(event instanceof RunEvent.Advanced));

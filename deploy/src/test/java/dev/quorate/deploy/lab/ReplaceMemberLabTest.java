@@ -84,7 +84,7 @@ final class ReplaceMemberLabTest {
     private void recordHasEveryStep(LabBot bot, String plan) throws InterruptedException {
         try (var record = new RunRecord(bot.store());
                 var show = LabBot.quorate("record", "show", plan, "--config", bot.config(), "--json")) {
-            var steps = record.progress().steps();
+            var steps = record.progress().stepCount();
             var told = show.end();
             assertThat(told.code()).as("%s", told).isZero();
             assertThat(told.json("step")

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.lab;
 
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.record.RunHistory;
@@ -28,21 +28,21 @@ final class RunRecord implements AutoCloseable {
         this.journal = journal;
     }
 
-    List<Entry> entries() {
+    List<RunEntry> entries() {
         var runs = journal.runs();
         return runs.isEmpty() ? List.of() : journal.entries(runs.getFirst());
     }
 
     <E extends RunEvent> Stream<E> events(Class<E> kind) {
-        return entries().stream().map(Entry::event).filter(kind::isInstance).map(kind::cast);
+        return entries().stream().map(RunEntry::event).filter(kind::isInstance).map(kind::cast);
     }
 
-    Progress progress() {
-        return Progress.of(entries());
+    RunProgress progress() {
+        return RunProgress.of(entries());
     }
 
     /// Waits until the run has such an event, and returns the first one.
-    Entry await(String what, Predicate<RunEvent> wanted) {
+    RunEntry await(String what, Predicate<RunEvent> wanted) {
         return Await.moment(
                 what + ", after " + entries().size() + " events",
                 () -> entries().stream()
@@ -59,7 +59,7 @@ final class RunRecord implements AutoCloseable {
     RunState endAfter(Duration timeout) {
         Await.untilAfter(timeout, "the end of the run", () -> {
             var state = progress().state();
-            return state.over() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED;
+            return state.isOver() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED;
         });
         return progress().state();
     }

@@ -100,7 +100,7 @@ final class SeveralBotsLabTest {
                                 .limit(failover.met(faults))
                                 .map(LeaderFaults.LeaderFault::toString)
                                 .toList())
-                + " | " + recovered + " | " + end.word() + " | " + took.toSeconds() + " s |";
+                + " | " + recovered + " | " + end.label() + " | " + took.toSeconds() + " s |";
     }
 
     @AfterAll

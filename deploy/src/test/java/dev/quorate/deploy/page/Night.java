@@ -6,8 +6,8 @@ import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Past;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.ClusterView;
 import java.time.Duration;
@@ -59,7 +59,7 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
         for (var acts : List.of(1, 3, 5)) {
             stage.held("patroni-search").heldFrom().set(acts);
             stage.await(() -> stage.cluster("patroni-search").acts().size() >= acts
-                    && stage.progress(running).phase() == Progress.Phase.INTENDED);
+                    && stage.progress(running).phase() == RunProgress.StepPhase.INTENDED);
             stage.clock.advance(Duration.ofSeconds(4));
         }
         stage.cluster("prod-eu").unmount(2);
@@ -90,12 +90,12 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
         return run;
     }
 
-    private static ClusterView repairing(ClusterView view, Progress run) {
+    private static ClusterView repairing(ClusterView view, RunProgress run) {
         var open = new OpenRun(
                 run.digest().brief(),
                 "replace member 10.0.1.2",
                 OpenRun.State.RUNNING,
-                "step " + run.mark().step() + " of " + run.steps(),
+                "step " + run.mark().step() + " of " + run.stepCount(),
                 run.permitted(),
                 Set.of(),
                 "");

@@ -24,9 +24,9 @@ import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.Board;
@@ -232,8 +232,8 @@ final class PageStage implements Board, AutoCloseable {
         }
     }
 
-    Progress progress(RunId run) {
-        return Progress.of(store.journal().entries(run));
+    RunProgress progress(RunId run) {
+        return RunProgress.of(store.journal().entries(run));
     }
 
     /// Records the events of this run once more, under another id.

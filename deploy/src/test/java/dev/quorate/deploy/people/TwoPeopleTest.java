@@ -11,11 +11,11 @@ import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.Sample;
 import dev.quorate.deploy.config.Configuration;
@@ -101,7 +101,7 @@ final class TwoPeopleTest {
             says(engine, asker.getValue().getFirst(), "replace member 10.0.1.2 because its disk died");
             Await.until("a plan", () -> !journal.runs().isEmpty());
         }
-        var request = Progress.of(journal.entries(journal.runs().getFirst())).request();
+        var request = RunProgress.of(journal.entries(journal.runs().getFirst())).request();
         var people = configuration().people();
         assertThat(ROOMS.keySet())
                 .allSatisfy(chat -> assertThat(people.approvers(chat, request))
@@ -119,7 +119,8 @@ final class TwoPeopleTest {
         says(engine, asker, "replace member 10.0.1.2 because its disk died");
         Await.until("a plan", () -> journal.runs().size() > before);
         var run = journal.runs().getFirst();
-        var plan = Progress.of(journal.entries(run)).request().plan().digest().hex();
+        var plan =
+                RunProgress.of(journal.entries(run)).request().plan().digest().hex();
         voters.forEach(voter -> says(engine, voter, "approve " + plan));
         Await.until("an event for each vote", () -> journal.entries(run).size() == 1 + voters.size());
         var answers = answers(run, asker);
@@ -130,7 +131,7 @@ final class TwoPeopleTest {
 
     private Map<Pair, Answer> answers(RunId run, Account asker) {
         Map<Pair, Answer> answers = new HashMap<>();
-        journal.entries(run).stream().skip(1).map(Entry::event).forEach(event -> {
+        journal.entries(run).stream().skip(1).map(RunEntry::event).forEach(event -> {
             switch (event) {
                 case RunEvent.Voted(var vote) -> answers.put(new Pair(asker, account(vote.account())), Answer.COUNTED);
                 case RunEvent.VoteRefused(_, var account, var refusal) ->

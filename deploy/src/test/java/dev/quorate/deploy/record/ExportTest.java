@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -151,13 +151,14 @@ final class ExportTest {
         propose(new RunId("20261125-021142-0000eeee"));
         var posted = new AtomicReference<>("");
         journal.append(run, 2, RecordedRun.ASKED, new RunEvent.Closed(RunState.DENIED, "no"), end -> {
-            posted.set(end.text());
+            posted.set(end.toShortText());
             return List.of();
         });
         var events = journal.sealed(run);
         var forged = List.of(events.getFirst(), byAnother(events.get(1)), events.getLast());
-        assertThat(verified(stored(run, events), Checkpoint.of(posted.get()))).isInstanceOf(Verification.Whole.class);
-        assertThat(verified(stored(run, forged), Checkpoint.of(posted.get())))
+        assertThat(verified(stored(run, events), AuditCheckpoint.parse(posted.get())))
+                .isInstanceOf(Verification.Whole.class);
+        assertThat(verified(stored(run, forged), AuditCheckpoint.parse(posted.get())))
                 .isInstanceOfSatisfying(
                         Verification.Broken.class,
                         broken -> assertThat(broken.first())
@@ -230,7 +231,7 @@ final class ExportTest {
         return paper().json().toPrettyString();
     }
 
-    private Verification verified(String json, Optional<Checkpoint> witness) throws IOException {
+    private Verification verified(String json, Optional<AuditCheckpoint> witness) throws IOException {
         return RecordFile.verify(Files.writeString(temporary.resolve("run.json"), json), witness);
     }
 

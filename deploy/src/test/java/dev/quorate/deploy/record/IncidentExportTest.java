@@ -8,7 +8,7 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.incident.Urgency;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.journal.Verification;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class IncidentExportTest {
     private final SqliteJournal journal;
 
     private final Path file;
-    private final Checkpoint endOfRun;
+    private final AuditCheckpoint endOfRun;
 
     IncidentExportTest(@TempDir Path folder) {
         file = folder.resolve("export.json");
@@ -113,7 +113,7 @@ final class IncidentExportTest {
     void the_json_export_verifies_also_against_the_checkpoint_of_its_plan() throws IOException {
         assertThat(verified(json(), Optional.empty())).isEqualTo(new Verification.Whole(journal.end()));
         assertThat(verified(json(), Optional.of(endOfRun))).isInstanceOf(Verification.Whole.class);
-        assertThat(verified(json(), Optional.of(new Checkpoint(endOfRun.position(), "0".repeat(64)))))
+        assertThat(verified(json(), Optional.of(new AuditCheckpoint(endOfRun.position(), "0".repeat(64)))))
                 .isInstanceOf(Verification.Broken.class);
     }
 
@@ -132,7 +132,7 @@ final class IncidentExportTest {
         return String.join("\n", IncidentExport.json(journal, ID));
     }
 
-    private Verification verified(String text, Optional<Checkpoint> witness) throws IOException {
+    private Verification verified(String text, Optional<AuditCheckpoint> witness) throws IOException {
         return RecordFile.verify(Files.writeString(file, text), witness);
     }
 }

@@ -6,7 +6,7 @@ import dev.quorate.chat.console.CannotListen;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
@@ -108,9 +108,9 @@ final class BackInTimeTest {
                 .text();
     }
 
-    private Progress run() {
+    private RunProgress run() {
         try (var record = OpenStore.forReading(ConfigurationFile.readStore(config()))) {
-            return Progress.of(record.entries(record.runs().getFirst()));
+            return RunProgress.of(record.entries(record.runs().getFirst()));
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
@@ -46,8 +46,8 @@ final class ForgedVoteTest {
         }
     }
 
-    private static Progress newest(PostgresqlJournal record) {
-        return Progress.of(record.entries(record.runs().getFirst()));
+    private static RunProgress newest(PostgresqlJournal record) {
+        return RunProgress.of(record.entries(record.runs().getFirst()));
     }
 
     private static void write(PostgresServer database, String id, String plan) {

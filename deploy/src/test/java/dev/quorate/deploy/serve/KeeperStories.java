@@ -14,7 +14,7 @@ import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.SnapshotFolder;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.snapshot.SnapshotSchedule;
@@ -50,7 +50,7 @@ abstract class KeeperStories {
 
     final SettableClock clock = new SettableClock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
     final List<String> room = new ArrayList<>();
-    final List<Progress> open = new ArrayList<>();
+    final List<RunProgress> open = new ArrayList<>();
     boolean leads = true;
     List<Path> programs = List.of();
     Optional<Disk.Space> disk = Optional.empty();

@@ -25,11 +25,11 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.port.Disk;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.testing.Await;
 import java.nio.file.Files;
@@ -329,13 +329,15 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         var plan = restoreFrom(named);
         var place = new Place("console:ops", "");
         var request = Request.of(plan, ApprovalPolicy.defaults(), clock.now(), Origin.UNKNOWN);
-        var waiting = Progress.of(
-                List.of(new Entry(new RunId("run"), 1, clock.now(), new RunEvent.Proposed(request, place))));
+        var waiting = RunProgress.of(
+                List.of(new RunEntry(new RunId("run"), 1, clock.now(), new RunEvent.Proposed(request, place))));
         open.add(waiting);
         periods(3);
         assertThat(folder.snapshots()).hasSize(3).contains(named);
 
-        open.set(0, waiting.with(new Entry(waiting.run(), 2, clock.now(), new RunEvent.Permitted(List.of("bob")))));
+        open.set(
+                0,
+                waiting.withEntry(new RunEntry(waiting.run(), 2, clock.now(), new RunEvent.Permitted(List.of("bob")))));
         var last = newest();
         periods(1);
         assertThat(newest()).isEqualTo(last);

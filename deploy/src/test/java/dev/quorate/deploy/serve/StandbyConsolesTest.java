@@ -8,8 +8,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
@@ -151,7 +151,7 @@ final class StandbyConsolesTest {
         assertThat(ends(alice, 0)).containsOnlyOnce("I was away.").contains("\"state\":\"done\"");
         assertThat(bea.leadership() + cid.leadership()).isEqualTo(1);
         assertThat(votes()).containsExactly("bob");
-        assertThat(Progress.of(record.entries(record.runs().getFirst())).state())
+        assertThat(RunProgress.of(record.entries(record.runs().getFirst())).state())
                 .isEqualTo(RunState.DONE);
     }
 

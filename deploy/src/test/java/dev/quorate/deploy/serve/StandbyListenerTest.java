@@ -7,8 +7,8 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -129,7 +129,7 @@ final class StandbyListenerTest {
 
         var vote = slack.person(BOB).clicks(ROOM, card(), "approve");
         alsoAtTheLeader(vote);
-        Await.until("the end of the run", () -> run().state().over());
+        Await.until("the end of the run", () -> run().state().isOver());
         assertThat(run().state()).isEqualTo(RunState.DONE);
         assertThat(events(RunEvent.Voted.class))
                 .singleElement()
@@ -178,8 +178,8 @@ final class StandbyListenerTest {
                 .id();
     }
 
-    private Progress run() {
-        return Progress.of(record.entries(record.runs().getFirst()));
+    private RunProgress run() {
+        return RunProgress.of(record.entries(record.runs().getFirst()));
     }
 
     private <E extends RunEvent> Stream<E> events(Class<E> kind) {

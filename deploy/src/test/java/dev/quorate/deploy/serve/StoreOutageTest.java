@@ -9,7 +9,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
@@ -120,7 +120,7 @@ final class StoreOutageTest {
                 .filteredOn(act -> act.startsWith("AddLearner["))
                 .hasSize(1);
         try (var record = database.reading()) {
-            assertThat(Progress.of(record.entries(record.runs().getFirst())).state())
+            assertThat(RunProgress.of(record.entries(record.runs().getFirst())).state())
                     .isEqualTo(RunState.DONE);
             assertThat(record.verify(Optional.empty())).isInstanceOf(Verification.Whole.class);
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.rehearsal.ScriptedChat;
-import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import dev.quorate.journal.SqliteJournal;
@@ -58,8 +58,8 @@ final class WitnessTest {
             assertThat(parts.matches()).isTrue();
             assertThat(journal.openRuns()).isEmpty();
             assertThat(parts.group(2)).isEqualTo(journal.runs().getFirst().value());
-            assertThat(journal.verify(Checkpoint.of(parts.group(1)))).isInstanceOf(Verification.Whole.class);
-            assertThat(journal.verify(Optional.of(new Checkpoint(2, "0".repeat(32)))))
+            assertThat(journal.verify(AuditCheckpoint.parse(parts.group(1)))).isInstanceOf(Verification.Whole.class);
+            assertThat(journal.verify(Optional.of(new AuditCheckpoint(2, "0".repeat(32)))))
                     .isNotInstanceOf(Verification.Whole.class);
         }
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.journal.SqlJournal;
@@ -42,7 +42,7 @@ final class ReleasedCareTest {
     private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
         assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
         assertThat(journal.runs())
-                .map(run -> Progress.of(journal.entries(run)).state())
+                .map(run -> RunProgress.of(journal.entries(run)).state())
                 .containsExactly(RunState.RUNNING, RunState.WAITING, RunState.DONE, RunState.NEEDS_PERSON);
         assertThat(notices(journal)).hasSize(41).noneMatch(Notice.Broken.class::isInstance);
         var told = incidents(journal).getFirst();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.RecoveryCheck;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.journal.SqlJournal;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ final class ReleasedRecoveriesTest {
     private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
         assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
         assertThat(journal.runs())
-                .map(run -> Progress.of(journal.entries(run)).state())
+                .map(run -> RunProgress.of(journal.entries(run)).state())
                 .containsExactly(RunState.RUNNING, RunState.WAITING, RunState.FAILED);
         assertThat(journal.entries(journal.runs().getLast()))
                 .anyMatch(entry -> entry.event() instanceof RunEvent.Skipped);

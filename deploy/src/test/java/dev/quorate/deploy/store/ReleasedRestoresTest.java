@@ -8,7 +8,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.recording.LineageReader;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.journal.SqlJournal;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class ReleasedRestoresTest {
     private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
         assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
         assertThat(journal.runs())
-                .map(run -> Progress.of(journal.entries(run)).state())
+                .map(run -> RunProgress.of(journal.entries(run)).state())
                 .containsExactly(
                         RunState.WAITING,
                         RunState.RUNNING,

@@ -12,7 +12,7 @@ import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.WatchSettings;
@@ -88,8 +88,8 @@ final class ReleasedStore {
         Await.until("the run on " + cluster, () -> newest(journal, cluster).state() == RunState.DONE);
     }
 
-    static Progress newest(SqlJournal journal, String cluster) {
-        return Progress.of(
+    static RunProgress newest(SqlJournal journal, String cluster) {
+        return RunProgress.of(
                 journal.entries(journal.runs(new ClusterName(cluster)).getFirst()));
     }
 
@@ -123,7 +123,7 @@ final class ReleasedStore {
     }
 
     /// Gives both approvals. Those from before a start do not count.
-    static void approve(Engine engine, Progress waiting) {
+    static void approve(Engine engine, RunProgress waiting) {
         var place = new Place("console:" + waiting.request().plan().ask().cluster(), "later");
         for (var person : List.of("bob", "carol")) {
             engine.handle(new IncomingMessage(

@@ -22,7 +22,7 @@ import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -138,7 +138,7 @@ final class ReleasedThreadsTest {
         assertThat(end.contains("<@" + id(ALICE, chat) + ">")).isEqualTo(isSlack == cluster.equals("waiting"));
     }
 
-    private static boolean isTold(Store store, Progress run) {
+    private static boolean isTold(Store store, RunProgress run) {
         return run.state() == RunState.DONE
                 && store.outbox().pending("slack", 0, 1).isEmpty()
                 && store.outbox().pending("discord", 0, 1).isEmpty();
@@ -148,12 +148,12 @@ final class ReleasedThreadsTest {
         return List.of(card(store, chat, run(store, "waiting")), card(store, chat, run(store, "halfway")));
     }
 
-    private static String card(Store store, String chat, Progress run) {
+    private static String card(Store store, String chat, RunProgress run) {
         return store.outbox().metadata(chat, "card/" + run.run()).orElseThrow().split(" ", 2)[1];
     }
 
-    private static Progress run(Store store, String cluster) {
-        return Progress.of(store.journal()
+    private static RunProgress run(Store store, String cluster) {
+        return RunProgress.of(store.journal()
                 .entries(store.journal().runs(new ClusterName(cluster)).getFirst()));
     }
 

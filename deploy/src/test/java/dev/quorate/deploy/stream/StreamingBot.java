@@ -15,7 +15,7 @@ import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshSettings;
 import dev.quorate.journal.SpoolFolder;
@@ -83,7 +83,7 @@ final class StreamingBot {
         says("alice", "replace member 10.0.1.2 because its disk died");
         await(() -> !store.journal().runs().isEmpty());
         says("bob", "approve " + run().request().plan().digest().brief());
-        await(() -> run().state().over());
+        await(() -> run().state().isOver());
         System.out.println("state " + run().state());
         System.out.println("events " + run().sequence());
         System.out.println("took " + cluster.took().toMillis());
@@ -102,8 +102,8 @@ final class StreamingBot {
                 >> 20;
     }
 
-    private Progress run() {
-        return Progress.of(store.journal().entries(store.journal().runs().getFirst()));
+    private RunProgress run() {
+        return RunProgress.of(store.journal().entries(store.journal().runs().getFirst()));
     }
 
     private void await(BooleanSupplier done) throws InterruptedException {

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 record FailingAppends(AuditRecord journal, Predicate<RunEvent> lost, Predicate<RunEvent> unanswered)
         implements AuditRecord {
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
+    public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         if (lost.test(event)) {
             throw new StoreException("the disk is full");
         }
@@ -25,7 +25,7 @@ record FailingAppends(AuditRecord journal, Predicate<RunEvent> lost, Predicate<R
     }
 
     @Override
-    public List<Entry> entries(RunId run) {
+    public List<RunEntry> entries(RunId run) {
         return journal.entries(run);
     }
 

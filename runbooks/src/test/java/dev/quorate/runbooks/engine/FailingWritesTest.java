@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.FailingStore;
 import dev.quorate.runbooks.stage.OutboxBot;
@@ -108,7 +108,7 @@ final class FailingWritesTest {
                                     .digest()
                                     .brief());
         }
-        room.await(() -> state(room).filter(RunState::over).isPresent() || store.isBroken());
+        room.await(() -> state(room).filter(RunState::isOver).isPresent() || store.isBroken());
     }
 
     /// A chat redelivers a message that was not acknowledged.
@@ -129,11 +129,11 @@ final class FailingWritesTest {
         }
     }
 
-    private static Optional<Progress> progress(OutboxBot room) {
-        return room.journal.runs().stream().findFirst().map(run -> Progress.of(room.journal.entries(run)));
+    private static Optional<RunProgress> progress(OutboxBot room) {
+        return room.journal.runs().stream().findFirst().map(run -> RunProgress.of(room.journal.entries(run)));
     }
 
     private static Optional<RunState> state(OutboxBot room) {
-        return progress(room).map(Progress::state);
+        return progress(room).map(RunProgress::state);
     }
 }

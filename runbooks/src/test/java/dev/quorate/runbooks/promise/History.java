@@ -12,8 +12,8 @@ import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -43,7 +43,7 @@ final class History implements AutoCloseable {
     private final Store store = journal.toStore();
     private final LossyChat slack = new LossyChat();
     private final Map<RunId, ApprovalModel> promises = new HashMap<>();
-    private final Map<RunId, Progress> folded = new HashMap<>();
+    private final Map<RunId, RunProgress> folded = new HashMap<>();
     private final List<String> told = new ArrayList<>();
     private PeopleConfiguration configuration = new PeopleConfiguration(
             Map.of("alice", "alice", "bob", "bob", "carol", "carol", "dave", "dave"),
@@ -99,7 +99,7 @@ final class History implements AutoCloseable {
         var run = open.get();
         var waits = run.state() == RunState.WAITING;
         // Little can happen any more to a plan that has begun to change something.
-        if (run.touched() && is(0.4)) {
+        if (run.hasChangedAnything() && is(0.4)) {
             says(oneOf(HUMANS), "unix", false, "abort " + brief(run));
             return;
         }
@@ -159,12 +159,12 @@ final class History implements AutoCloseable {
         }
     }
 
-    private void votes(Progress run) {
+    private void votes(RunProgress run) {
         var chat = chat();
         votes(run, chat, masked(chat));
     }
 
-    private void votes(Progress run, String chat, boolean masked) {
+    private void votes(RunProgress run, String chat, boolean masked) {
         var cluster = is(0.1) ? " on prod-us" : is(0.1) ? " on prod-eu" : "";
         var who = voter(run);
         // A command that names another cluster applies to no plan of this cluster.
@@ -177,7 +177,7 @@ final class History implements AutoCloseable {
     }
 
     /// Mostly somebody whose vote is likely to count.
-    private String voter(Progress run) {
+    private String voter(RunProgress run) {
         var fresh = HUMANS.stream()
                 .filter(configuration.oncall()::contains)
                 .filter(human -> !promises.get(run.run()).hasHeard(human))
@@ -185,7 +185,7 @@ final class History implements AutoCloseable {
         return fresh.isEmpty() || is(0.3) ? oneOf(HUMANS) : oneOf(fresh);
     }
 
-    private void orders(Progress run, String word) {
+    private void orders(RunProgress run, String word) {
         var chat = chat();
         var who = oneOf(HUMANS);
         var masked = masked(chat);
@@ -194,7 +194,7 @@ final class History implements AutoCloseable {
     }
 
     /// Updates the model before the engine gets the command, because a change may follow immediately.
-    private void hears(Progress run, String who, String chat, boolean masked, boolean yes, boolean again) {
+    private void hears(RunProgress run, String who, String chat, boolean masked, boolean yes, boolean again) {
         spoke = who;
         spokeMasked = masked;
         var canRead =
@@ -261,7 +261,7 @@ final class History implements AutoCloseable {
 
     /// No bot runs for a while, and then the clock is behind: it was set back, or the machine lost power and starts at
     /// a time long before any plan. Then somebody approves the plan that they still see.
-    private void wakesInThePast(Progress run) {
+    private void wakesInThePast(RunProgress run) {
         ends();
         machines.advance(Duration.ofSeconds(random.nextInt(1800)));
         if (machines.isSet() || (isOurs(run) && is(0.5))) {
@@ -294,7 +294,7 @@ final class History implements AutoCloseable {
         waiting().ifPresent(this::votes);
     }
 
-    private Optional<Progress> waiting() {
+    private Optional<RunProgress> waiting() {
         return open().filter(run -> run.state() == RunState.WAITING);
     }
 
@@ -311,7 +311,7 @@ final class History implements AutoCloseable {
         ticks();
     }
 
-    private void card(Progress run) {
+    private void card(RunProgress run) {
         if (is(0.5)) {
             slack.loses(run.run());
         } else {
@@ -320,21 +320,21 @@ final class History implements AutoCloseable {
         note("slack shows it: " + slack.whyPlanUnreadable(run.run()).isEmpty());
     }
 
-    private void sets(Progress run) {
+    private void sets(RunProgress run) {
         if (is(0.5)) {
             setsBy(random.nextInt(7200) - 5400, run);
         }
     }
 
     /// Sets the clock, unless the open plan was posted on another machine: its age could not be known then.
-    private void setsBy(int seconds, Progress run) {
+    private void setsBy(int seconds, RunProgress run) {
         if (isOurs(run)) {
             machines.set(Duration.ofSeconds(seconds));
             note("somebody sets the clock");
         }
     }
 
-    private boolean isOurs(Progress run) {
+    private boolean isOurs(RunProgress run) {
         return run.request().origin().boot().equals(machines.clock(machine).bootId());
     }
 
@@ -368,7 +368,7 @@ final class History implements AutoCloseable {
         broken = broken.or(() -> why);
     }
 
-    private boolean isLater(Progress run) {
+    private boolean isLater(RunProgress run) {
         return journal.entries(run.run()).stream()
                         .filter(entry -> entry.event() instanceof dev.quorate.core.run.RunEvent.Intended(var mark)
                                 && mark.step() > 1)
@@ -376,25 +376,26 @@ final class History implements AutoCloseable {
                 > 1;
     }
 
-    private Optional<Progress> open() {
+    private Optional<RunProgress> open() {
         return journal.openRuns().stream()
                 .map(this::progress)
-                .reduce((one, other) -> other.state().underWay() || !one.state().underWay() ? other : one);
+                .reduce((one, other) ->
+                        other.state().isUnderWay() || !one.state().isUnderWay() ? other : one);
     }
 
     /// Folds only the new entries, because computing a plan's digest is slow.
-    private synchronized Progress progress(RunId run) {
+    private synchronized RunProgress progress(RunId run) {
         var entries = journal.entries(run);
         var known = folded.get(run);
-        var now = known == null ? Progress.of(entries) : known;
+        var now = known == null ? RunProgress.of(entries) : known;
         for (var entry : entries.subList((int) now.sequence(), entries.size())) {
-            now = now.with(entry);
+            now = now.withEntry(entry);
         }
         folded.put(run, now);
         return now;
     }
 
-    private static String brief(Progress run) {
+    private static String brief(RunProgress run) {
         return run.request().plan().digest().brief();
     }
 

@@ -8,8 +8,8 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
-import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.StateDrift;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.util.List;
@@ -119,9 +119,11 @@ class RecoverTroubleTest {
             var back = new Fingerprint(facts);
             facts.put("cluster", "6c853a00435517f2");
 
-            assertThat(Drift.unexplained(plan, 1, plan.fingerprint(), back)).isNotEmpty();
-            assertThat(Drift.blockingUndo(plan, 1, plan.fingerprint(), back)).isEmpty();
-            assertThat(Drift.blockingUndo(plan, 1, plan.fingerprint(), new Fingerprint(facts)))
+            assertThat(StateDrift.findUnexplained(plan, 1, plan.fingerprint(), back))
+                    .isNotEmpty();
+            assertThat(StateDrift.findBlockingUndo(plan, 1, plan.fingerprint(), back))
+                    .isEmpty();
+            assertThat(StateDrift.findBlockingUndo(plan, 1, plan.fingerprint(), new Fingerprint(facts)))
                     .isNotEmpty();
         }
     }

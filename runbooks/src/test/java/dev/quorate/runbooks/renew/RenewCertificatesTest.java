@@ -24,7 +24,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Verdict;
-import dev.quorate.core.run.Drift;
+import dev.quorate.core.run.StateDrift;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
@@ -344,10 +344,11 @@ final class RenewCertificatesTest {
         var healthy = seen().fingerprint();
         tooLate();
         var plan = plan();
-        assertThat(Drift.unexplained(plan, 4, plan.fingerprint(), healthy)).isEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 4, plan.fingerprint(), healthy))
+                .isEmpty();
 
         scene.host(3, host -> host.machineId = "another");
-        assertThat(Drift.unexplained(plan, 4, plan.fingerprint(), seen().fingerprint()))
+        assertThat(StateDrift.findUnexplained(plan, 4, plan.fingerprint(), seen().fingerprint()))
                 .hasSize(1);
     }
 }

@@ -6,11 +6,11 @@ import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.port.store.Outbox.Outgoing;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -93,7 +93,7 @@ final class FaultyChat implements ChatPort.Queued {
     }
 
     /// Checks that the event's write includes an outbox entry for each place that shows the run.
-    static void told(Entry entry, Progress run, List<Outgoing> outboxEntries) {
+    static void told(RunEntry entry, RunProgress run, List<Outgoing> outboxEntries) {
         for (var place : run.places()) {
             if (isKeptOut(entry.event(), place)) {
                 continue;

@@ -6,7 +6,7 @@ import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -22,7 +22,7 @@ record FaultyStore(World world, SimulatedProcess process) implements AuditRecord
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
+    public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         return written(() -> {
             var told = new ArrayList<Outgoing>();
             var entry = world.memory.journal().append(run, after, at, event, end -> {
@@ -60,7 +60,7 @@ record FaultyStore(World world, SimulatedProcess process) implements AuditRecord
     }
 
     @Override
-    public List<Entry> entries(RunId run) {
+    public List<RunEntry> entries(RunId run) {
         return world.memory.journal().entries(run);
     }
 

@@ -12,11 +12,11 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.WalResult;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,16 +51,16 @@ final class GroundTruth {
     }
 
     /// An act takes effect now; `host` is empty for a call to etcd.
-    void acts(Progress run, Optional<Address> host) {
+    void acts(RunProgress run, Optional<Address> host) {
         if (!isUnderWay(run)) {
             isAsPlanned(run);
         }
-        if (!run.mark().isBack()) {
+        if (!run.mark().isUndo()) {
             host.ifPresent(at -> isSameBoot(run, at));
         }
     }
 
-    private boolean isUnderWay(Progress run) {
+    private boolean isUnderWay(RunProgress run) {
         return world.memory.journal().entries(run.run()).stream()
                         .filter(entry -> entry.event() instanceof RunEvent.Intended)
                         .count()
@@ -69,7 +69,7 @@ final class GroundTruth {
 
     /// Checks that before a run's first action the members are those that the approvers saw. If no member could be
     /// asked, the plan counts hosts and their disks, where a removed member may have left its data.
-    private void isAsPlanned(Progress run) {
+    private void isAsPlanned(RunProgress run) {
         var planned = run.request().plan().start().seats();
         var there = world.cluster.members();
         if (planned.stream().anyMatch(Arithmetic.Seat::healthy)
@@ -90,7 +90,7 @@ final class GroundTruth {
 
     /// Checks that no forward step runs on a host that has rebooted unless that is on record, once the reboot is
     /// visible.
-    private void isSameBoot(Progress run, Address host) {
+    private void isSameBoot(RunProgress run, Address host) {
         var planned = run.baseline().facts().get("boot/" + host);
         if (planned != null
                 && boot(host)
@@ -116,7 +116,7 @@ final class GroundTruth {
         posted.clear();
     }
 
-    void recorded(Entry entry, Progress run) {
+    void recorded(RunEntry entry, RunProgress run) {
         switch (entry.event()) {
             case RunEvent.Proposed _ -> posted.put(entry.run(), world.time.elapsed());
             case RunEvent.Voted(var vote) when vote instanceof Vote.Yes -> isInTime(run);
@@ -130,7 +130,7 @@ final class GroundTruth {
 
     /// Checks that a plan posted by this process is approved before it expires, however the wall clock is set. The
     /// check allows one tick of delay.
-    private void isInTime(Progress run) {
+    private void isInTime(RunProgress run) {
         var since = posted.get(run.run());
         var late = run.request().rule().expires().plus(World.TICK);
         if (since != null && world.time.elapsed().compareTo(since.plus(late)) > 0) {
@@ -147,7 +147,7 @@ final class GroundTruth {
         }
     }
 
-    private void isTrue(Progress run, Mark mark) {
+    private void isTrue(RunProgress run, Mark mark) {
         var now = world.time.elapsed();
         if (now.compareTo(struck.plus(SETTLED)) < 0) {
             return;
@@ -158,9 +158,9 @@ final class GroundTruth {
         }
     }
 
-    private static Check proof(Progress run, Mark mark) {
+    private static Check proof(RunProgress run, Mark mark) {
         var step = run.request().plan().step(mark.step());
-        return mark.isBack()
+        return mark.isUndo()
                 ? step.undo() instanceof Undo.By(_, _, var undone) ? undone : new Check.Anything()
                 : step.after();
     }
@@ -175,7 +175,7 @@ final class GroundTruth {
                 .toList();
     }
 
-    private ClusterState seen(Progress run) {
+    private ClusterState seen(RunProgress run) {
         var inventory = world.cluster.inventory(List.of());
         var deadline = Duration.ofSeconds(5);
         var endpoints = new ArrayList<>(inventory.endpoints());

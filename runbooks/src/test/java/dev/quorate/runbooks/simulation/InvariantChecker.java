@@ -7,11 +7,11 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -115,7 +115,7 @@ final class InvariantChecker {
 
     private void acts(String what, String kind, Optional<Action.OnHost> onHost) {
         var holders =
-                world.runs().stream().filter(run -> run.state().underWay()).toList();
+                world.runs().stream().filter(run -> run.state().isUnderWay()).toList();
         if (holders.size() != 1) {
             throw new InvariantViolation(what + " while " + holders.size() + " runs hold the cluster");
         }
@@ -151,7 +151,7 @@ final class InvariantChecker {
     }
 
     /// Only a step that was begun before runs again, once for each time that the record says so.
-    private void repeats(Progress run, int number, long recorded, String what, Optional<Action.OnHost> onHost) {
+    private void repeats(RunProgress run, int number, long recorded, String what, Optional<Action.OnHost> onHost) {
         approved(run, what);
         var step = run.request().plan().step(number);
         var isPlanned = onHost.isEmpty()
@@ -166,17 +166,17 @@ final class InvariantChecker {
     }
 
     /// Returns the sequence number of the intention that has no recorded outcome yet.
-    private Optional<Long> intention(Progress run) {
-        return run.phase() == Progress.Phase.INTENDED
+    private Optional<Long> intention(RunProgress run) {
+        return run.phase() == RunProgress.StepPhase.INTENDED
                 ? world.memory.journal().entries(run.run()).reversed().stream()
                         .filter(entry ->
                                 entry.event() instanceof RunEvent.Intended(var mark) && mark.equals(run.mark()))
-                        .map(Entry::sequence)
+                        .map(RunEntry::sequence)
                         .findFirst()
                 : Optional.empty();
     }
 
-    private void approved(Progress run, String what) {
+    private void approved(RunProgress run, String what) {
         if (world.memory.journal().entries(run.run()).stream()
                         .filter(entry -> entry.event() instanceof RunEvent.Permitted)
                         .count()
@@ -202,9 +202,9 @@ final class InvariantChecker {
         }
     }
 
-    private static List<? extends Action> planned(Progress run, String what, Optional<Action.OnHost> onHost) {
+    private static List<? extends Action> planned(RunProgress run, String what, Optional<Action.OnHost> onHost) {
         var step = run.request().plan().step(run.mark().step());
-        var actions = run.mark().isBack()
+        var actions = run.mark().isUndo()
                 ? step.undo() instanceof Undo.By(_, var back, _) ? back : List.<Action>of()
                 : List.of(step.action());
         if (actions.isEmpty()
@@ -222,12 +222,12 @@ final class InvariantChecker {
     }
 
     /// Checks that each event follows the previous one, and that what it says about an action is true.
-    void recorded(Entry entry) {
+    void recorded(RunEntry entry) {
         var entries = world.memory.journal().entries(entry.run());
         if (entries.size() != entry.sequence()) {
             throw new InvariantViolation("event " + entry.sequence() + " stands at " + entries.size());
         }
-        if (world.runs().stream().filter(run -> run.state().underWay()).count() > 1) {
+        if (world.runs().stream().filter(run -> run.state().isUnderWay()).count() > 1) {
             throw new InvariantViolation("two runs hold the cluster");
         }
         switch (entry.event()) {
@@ -243,9 +243,9 @@ final class InvariantChecker {
     }
 
     /// An action may be intended again only after the record says that the last attempt did not happen.
-    private static void notBlindly(List<Entry> entries, Mark mark) {
+    private static void notBlindly(List<RunEntry> entries, Mark mark) {
         var before = entries.subList(0, entries.size() - 1).reversed().stream()
-                .map(Entry::event)
+                .map(RunEntry::event)
                 .takeWhile(event -> !(event instanceof RunEvent.NotDone
                         || event instanceof RunEvent.Deferred
                         || event instanceof RunEvent.Failed
@@ -258,9 +258,9 @@ final class InvariantChecker {
     }
 
     /// After a stop, at most one action starts: the one being checked. After an abort, no forward action starts.
-    private static void obeys(List<Entry> entries, Mark mark) {
-        var events = entries.stream().map(Entry::event).toList();
-        if (!mark.isBack() && events.stream().anyMatch(RunEvent.AbortAsked.class::isInstance)) {
+    private static void obeys(List<RunEntry> entries, Mark mark) {
+        var events = entries.stream().map(RunEntry::event).toList();
+        if (!mark.isUndo() && events.stream().anyMatch(RunEvent.AbortAsked.class::isInstance)) {
             throw new InvariantViolation(mark + " is begun after an abort");
         }
         var begun = 0;

@@ -4,10 +4,10 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.Outbox.Outgoing;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +57,7 @@ final class MessageAudit {
                 && world.runs().stream().noneMatch(run -> run.place().equals(told.place()));
     }
 
-    void recorded(Entry entry, Progress run) {
+    void recorded(RunEntry entry, RunProgress run) {
         switch (entry.event()) {
             case RunEvent.Proposed(_, var place, _) -> effect(place, 1);
             case RunEvent.Voted(var vote) -> voted(run, vote.account(), vote);
@@ -72,7 +72,7 @@ final class MessageAudit {
     }
 
     /// A user who withdraws a plan sees the result where the plan is shown.
-    private void withdrawn(Progress run) {
+    private void withdrawn(RunProgress run) {
         all.stream()
                 .filter(one -> one.text().equals("withdraw " + brief(run)))
                 .forEach(one -> effects.putIfAbsent(one.place(), 0));
@@ -84,7 +84,7 @@ final class MessageAudit {
         }
     }
 
-    private void voted(Progress run, String account, Vote vote) {
+    private void voted(RunProgress run, String account, Vote vote) {
         var word = vote instanceof Vote.Yes ? "approve " : "deny ";
         inThread.add(vote.person() + " " + word.strip());
         if (!account.endsWith(":" + vote.person())) {
@@ -97,9 +97,9 @@ final class MessageAudit {
     }
 
     /// No more votes of an account are on record, counted or refused, than it has cast.
-    private void refused(Progress run, String account) {
+    private void refused(RunProgress run, String account) {
         var onRecord = world.memory.journal().entries(run.run()).stream()
-                .map(Entry::event)
+                .map(RunEntry::event)
                 .filter(event -> switch (event) {
                     case RunEvent.Voted(var vote) -> vote.account().equals(account);
                     case RunEvent.VoteRefused refused -> refused.account().equals(account);
@@ -113,11 +113,11 @@ final class MessageAudit {
         }
     }
 
-    private void ordered(Progress run, String person, String word) {
+    private void ordered(RunProgress run, String person, String word) {
         // A run whose reason is gone aborts itself, and only while all of it can be undone.
         if (person.equals("Quorate")
                 && word.equals("abort")
-                && run.pointsPassed().isEmpty()) {
+                && run.passedPointsOfNoReturn().isEmpty()) {
             return;
         }
         inThread.add(person + " " + word);
@@ -146,7 +146,7 @@ final class MessageAudit {
                 .count();
     }
 
-    private static String brief(Progress run) {
+    private static String brief(RunProgress run) {
         return run.request().plan().digest().brief();
     }
 

@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.simulation;
 
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class RestartAudit {
         open.addAll(runs);
     }
 
-    void recorded(Entry entry, Duration at) {
+    void recorded(RunEntry entry, Duration at) {
         last.put(entry.run(), at);
         if (open.remove(entry.run()) && !(entry.event() instanceof RunEvent.Recovered)) {
             throw new InvariantViolation("the first word about " + entry.run() + " after a start is " + entry.event());
@@ -42,7 +42,7 @@ final class RestartAudit {
 
     /// Checks that each started run has ended, done or not, or has asked a person, or is waiting to verify a step
     /// within that step's time limit.
-    void ended(Progress run, Duration at) {
+    void ended(RunProgress run, Duration at) {
         var isStuck = switch (run.state()) {
             case WAITING, PAUSED -> true;
             case RUNNING ->
@@ -57,7 +57,7 @@ final class RestartAudit {
         }
     }
 
-    private static Duration mayWait(Progress run) {
+    private static Duration mayWait(RunProgress run) {
         return Duration.ofSeconds(run.request().plan().step(run.mark().step()).waitSeconds());
     }
 }

@@ -12,9 +12,9 @@ import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.Story;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class World {
 
     private final Story story;
     private final List<String> record = new ArrayList<>();
-    private final Map<RunId, Progress> runs = new TreeMap<>();
+    private final Map<RunId, RunProgress> runs = new TreeMap<>();
     private final Map<String, FaultyChat> posts = new TreeMap<>();
     private final FaultInjector injector;
     private Optional<InvariantViolation> broken = Optional.empty();
@@ -257,10 +257,11 @@ final class World {
         return injector.isCutOff(address);
     }
 
-    void recorded(Entry entry, List<Outgoing> outboxEntries) {
+    void recorded(RunEntry entry, List<Outgoing> outboxEntries) {
         note(entry.run() + " " + entry.sequence() + " "
                 + entry.event().getClass().getSimpleName());
-        runs.compute(entry.run(), (_, before) -> before == null ? Progress.of(List.of(entry)) : before.with(entry));
+        runs.compute(
+                entry.run(), (_, before) -> before == null ? RunProgress.of(List.of(entry)) : before.withEntry(entry));
         var run = Optional.ofNullable(runs.get(entry.run())).orElseThrow();
         posts.values().forEach(faultyChat -> faultyChat.written(outboxEntries));
         keeps(() -> checker.recorded(entry));
@@ -295,7 +296,7 @@ final class World {
         return Optional.ofNullable(posts.get(chat)).orElseThrow();
     }
 
-    Collection<Progress> runs() {
+    Collection<RunProgress> runs() {
         return runs.values();
     }
 

@@ -10,7 +10,7 @@ import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -102,12 +102,12 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
+    public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         return write(true, () -> store.journal().append(run, after, at, event, outboxEntries));
     }
 
     @Override
-    public List<Entry> entries(RunId run) {
+    public List<RunEntry> entries(RunId run) {
         return store.journal().entries(run);
     }
 

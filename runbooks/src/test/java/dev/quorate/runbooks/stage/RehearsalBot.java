@@ -33,10 +33,10 @@ import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.Paging;
@@ -421,14 +421,14 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
         engine().tick();
     }
 
-    public Progress newestRun() {
-        return Progress.of(journal.entries(journal.runs().getFirst()));
+    public RunProgress newestRun() {
+        return RunProgress.of(journal.entries(journal.runs().getFirst()));
     }
 
     /// What the newest run has on record.
     public List<RunEvent> record() {
         return journal.entries(journal.runs().getFirst()).stream()
-                .map(Entry::event)
+                .map(RunEntry::event)
                 .toList();
     }
 

@@ -13,7 +13,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.core.run.Drift;
+import dev.quorate.core.run.StateDrift;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import dev.quorate.runbooks.stage.RunbookCall;
@@ -65,11 +65,12 @@ final class ManifestCopiesTest {
         var plan = replacing(wiped()).plan();
         var with = Fingerprint.of(wiped(SAME).state());
         for (var begun : new int[] {0, 2}) {
-            assertThat(Drift.unexplained(plan, begun, plan.fingerprint(), with))
+            assertThat(StateDrift.findUnexplained(plan, begun, plan.fingerprint(), with))
                     .singleElement()
                     .satisfies(difference -> assertThat(difference.key()).contains(COPY));
         }
-        assertThat(Drift.unexplained(plan, 3, with, plan.fingerprint())).isEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 3, with, plan.fingerprint()))
+                .isEmpty();
     }
 
     @Test

@@ -93,13 +93,13 @@ record CardJson(Card card, NoticeJson line) {
     private Fields fields(String kind, String text) {
         var plan = card.request().plan();
         var step = Math.clamp(card.mark().step(), 0, plan.steps().size());
-        var begun = card.state().underWay() ? step : 0;
+        var begun = card.state().isUnderWay() ? step : 0;
         return line.fields(
                 kind,
                 plan.digest().hex(),
                 card.run().value(),
                 begun,
-                card.state().word(),
+                card.state().label(),
                 text);
     }
 

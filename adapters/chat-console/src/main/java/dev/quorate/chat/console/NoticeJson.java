@@ -34,7 +34,7 @@ record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
             case Notice.Refused refused -> List.of(refusal(refused));
             case Notice.VoteCast vote -> List.of(vote(vote));
             case Notice.RunChanged(var run, var plan, var state, var text) ->
-                List.of(fields("run", plan, run.value(), 0, state.word(), text).node());
+                List.of(fields("run", plan, run.value(), 0, state.label(), text).node());
             case Notice.StepChanged step -> List.of(step(step));
             case Notice.HealthSeen health -> List.of(health(health));
             case Notice.Reported(var run, var report, _) -> List.of(FindingsJson.add(report(run, report), report));

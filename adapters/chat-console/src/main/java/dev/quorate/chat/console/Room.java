@@ -96,7 +96,7 @@ final class Room {
 
     /// Keeps an open card's newest copy at the position of its first, so that a busy room still shows it.
     private void keep(Card card, CardJson json) {
-        if (card.state().over()) {
+        if (card.state().isOver()) {
             open.remove(card.run());
             return;
         }

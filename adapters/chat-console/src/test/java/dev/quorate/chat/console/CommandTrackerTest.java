@@ -45,7 +45,7 @@ final class CommandTrackerTest {
     @TestFactory
     Stream<DynamicTest> a_plan_is_followed_until_its_run_is_over_or_needs_somebody() {
         return Stream.of(RunState.values())
-                .map(state -> DynamicTest.dynamicTest(state.word(), () -> {
+                .map(state -> DynamicTest.dynamicTest(state.label(), () -> {
                     var asked = new CommandTracker("mine", false);
                     accept(asked, "mine", Samples.card(RunState.WAITING));
                     accept(asked, "mine", Samples.changed(state));

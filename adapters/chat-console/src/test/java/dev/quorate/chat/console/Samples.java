@@ -71,7 +71,7 @@ final class Samples {
     }
 
     static Notice changed(RunState state) {
-        return new Notice.RunChanged(RUN, PLAN, state, state.word() + ": plan " + PLAN);
+        return new Notice.RunChanged(RUN, PLAN, state, state.label() + ": plan " + PLAN);
     }
 
     static Notice voted(String person, boolean counted) {

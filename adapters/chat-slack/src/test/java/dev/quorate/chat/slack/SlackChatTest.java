@@ -18,12 +18,12 @@ import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -45,7 +45,7 @@ final class SlackChatTest {
     private static final Url VIA = new Url("http", "10.0.1.1", 2379);
 
     private final Store store = new MemoryAuditRecord().toStore();
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<RunEntry> entries = new ArrayList<>();
 
     @Test
     void a_run_reads_well_and_slack_has_nothing_to_complain_of() throws Exception {
@@ -154,10 +154,10 @@ final class SlackChatTest {
 
     private void tell(SlackChat chat, RunEvent event) {
         var now = Instant.now();
-        var candidate = new Entry(RUN, entries.size() + 1L, now, event);
+        var candidate = new RunEntry(RUN, entries.size() + 1L, now, event);
         entries.add(candidate);
-        var progress = Progress.of(entries);
-        var outgoing = EventNotices.of(event, progress, VIA, Checkpoint.EMPTY).stream()
+        var progress = RunProgress.of(entries);
+        var outgoing = EventNotices.of(event, progress, VIA, AuditCheckpoint.EMPTY).stream()
                 .map(notice -> new Outgoing(progress.place(), notice))
                 .toList();
         store.journal().append(RUN, entries.size() - 1L, now, event, _ -> outgoing);

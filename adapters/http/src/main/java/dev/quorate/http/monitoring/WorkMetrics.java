@@ -1,7 +1,7 @@
 package dev.quorate.http.monitoring;
 
 import dev.quorate.core.recording.RunActivity;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +27,7 @@ record WorkMetrics(Families out, Instant now) {
                 "Plans that wait for votes, and runs that are not over.",
                 to -> activity.open().stream()
                         .collect(Collectors.groupingBy(
-                                run -> List.of(cluster(run), run.state().word()), Collectors.counting()))
+                                run -> List.of(cluster(run), run.state().label()), Collectors.counting()))
                         .forEach((kind, count) ->
                                 to.add(count.doubleValue(), "cluster", kind.getFirst(), "state", kind.getLast())));
         out.gauge(
@@ -42,9 +42,9 @@ record WorkMetrics(Families out, Instant now) {
                 "quorate_closed_runs",
                 "Plans and runs that have ended since this bot began to lead.",
                 to -> Stream.of(RunState.values())
-                        .filter(RunState::over)
+                        .filter(RunState::isOver)
                         .forEach(state -> to.add(
-                                activity.closed().getOrDefault(state, 0L).doubleValue(), "state", state.word())));
+                                activity.closed().getOrDefault(state, 0L).doubleValue(), "state", state.label())));
     }
 
     private void chats(List<Leader.Chat> chats) {
@@ -62,7 +62,7 @@ record WorkMetrics(Families out, Instant now) {
                 to -> chats.forEach(chat -> to.add(chat.oldest().map(this::age).orElse(0.0), "chat", chat.name())));
     }
 
-    private static String cluster(Progress run) {
+    private static String cluster(RunProgress run) {
         return run.request().plan().ask().cluster().value();
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.layout.CardHeadline;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.ClusterView;
 
 /// A state in words. `tone` is a class of the style sheet, which gives it a color and a shape.
@@ -33,7 +33,7 @@ record Badge(String tone, String label) {
         return new Badge(tone, severity.word());
     }
 
-    static Badge of(Progress run) {
+    static Badge of(RunProgress run) {
         if (QuietPage.isFor(run)) {
             return new Badge(IDLE, "noted");
         }
@@ -44,6 +44,6 @@ record Badge(String tone, String label) {
             case DONE -> GOOD;
             case DENIED, EXPIRED, VOID -> IDLE;
         };
-        return new Badge(tone, run.state().over() ? run.word() : CardHeadline.stateLabel(run.state()));
+        return new Badge(tone, run.state().isOver() ? run.stateLabel() : CardHeadline.stateLabel(run.state()));
     }
 }

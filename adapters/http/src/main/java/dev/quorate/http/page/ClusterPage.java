@@ -82,7 +82,7 @@ record ClusterPage(
                         .orElse(""),
                 view.seen().filter(seen -> seen.at().plus(STALE).isBefore(now)).isPresent(),
                 remarks(view, now),
-                runs.stream().filter(run -> !run.state().over()).toList(),
+                runs.stream().filter(run -> !run.state().isOver()).toList(),
                 view.advice().first().map(finding -> cures(finding, name)).orElse(List.of()),
                 view.findings().stream()
                         .limit(MOST_FINDINGS)

@@ -2,7 +2,7 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.picture.FillStyle;
 import dev.quorate.core.picture.QuorumPicture;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import java.util.List;
 import java.util.Locale;
 
@@ -48,7 +48,7 @@ record Lanes(List<Track> tracks, List<Tick> ticks, String description) {
     }
 
     /// The lanes of the picture that a chat gets at the end of a run.
-    static Lanes of(List<Entry> run) {
+    static Lanes of(List<RunEntry> run) {
         var timelineLayout = QuorumPicture.sketch(run);
         return new Lanes(
                 timelineLayout.lanes().stream()

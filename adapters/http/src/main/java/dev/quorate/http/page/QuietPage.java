@@ -1,17 +1,17 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.Quiets;
 
 /// The page of a `quiet` command. The audit record keeps it as a run, but it has no vote, step or journal.
 record QuietPage(String title, String cluster, String clusterHref, String asked, String reason, String id) {
 
-    static boolean isFor(Progress run) {
+    static boolean isFor(RunProgress run) {
         return run.request().plan().ask().runbook().equals(Quiets.RUNBOOK);
     }
 
-    static QuietPage of(Progress run) {
+    static QuietPage of(RunProgress run) {
         var plan = run.request().plan();
         return new QuietPage(
                 plan.title(),

@@ -53,7 +53,7 @@ record RecordPage(
 
         boolean fits(RunIndex.Run run) {
             return viewer.sees(run.cluster())
-                    && (state.isEmpty() || run.state().word().equals(state))
+                    && (state.isEmpty() || run.state().label().equals(state))
                     && search.matches(run.searched());
         }
 
@@ -77,7 +77,7 @@ record RecordPage(
                 wish.cluster(),
                 Stream.of(RunState.values())
                         .map(state -> new Choice(
-                                state.word(), label(state), state.word().equals(wish.state())))
+                                state.label(), label(state), state.label().equals(wish.state())))
                         .toList(),
                 found.runs(),
                 !first.toString().equals(Link.RECORD),

@@ -7,9 +7,9 @@ import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,15 +104,15 @@ final class RunIndex {
             var run = Optional.of(auditRecord.entries(id))
                     .filter(entries -> !entries.isEmpty())
                     .map(this::line);
-            run.filter(read -> read.state().over() && over.size() < MOST_KEPT).ifPresent(read -> over.put(id, read));
+            run.filter(read -> read.state().isOver() && over.size() < MOST_KEPT).ifPresent(read -> over.put(id, read));
             return run;
         } catch (AuditRecord.StoreException _) {
             return Optional.empty();
         }
     }
 
-    private Run line(List<Entry> entries) {
-        var run = Progress.of(entries);
+    private Run line(List<RunEntry> entries) {
+        var run = RunProgress.of(entries);
         var ask = run.request().plan().ask();
         var title = run.request().plan().title().replaceFirst(Pattern.quote(" in " + ask.cluster()) + "$", "");
         var approvers = run.votes().stream().filter(Vote.Yes.class::isInstance).map(Vote::voterLabel);

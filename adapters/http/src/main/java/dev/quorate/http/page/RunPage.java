@@ -10,10 +10,10 @@ import dev.quorate.core.notice.RunSummary;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,8 +65,8 @@ record RunPage(
 
     record Logged(String at, String text, boolean fromHost) {}
 
-    static RunPage of(List<Entry> entries, Inventory cluster, RunTexts texts, Veil veil) {
-        var run = Progress.of(entries);
+    static RunPage of(List<RunEntry> entries, Inventory cluster, RunTexts texts, Veil veil) {
+        var run = RunProgress.of(entries);
         var card = Card.of(run, cluster.endpoints().getFirst());
         var plan = run.request().plan();
         var hasRun = !run.permitted().equals(Instant.EPOCH);
@@ -82,14 +82,14 @@ record RunPage(
                 cluster.name().value(),
                 Link.to(cluster.name()),
                 Badge.of(run),
-                run.state().over(),
-                run.state().underWay()
+                run.state().isOver(),
+                run.state().isUnderWay()
                         ? CardHeadline.describeState(card) + "."
                         : view.status().toPlainText().replaceFirst("^\\W+", ""),
-                run.standing(),
-                run.steps(),
+                run.stepsInEffect(),
+                run.stepCount(),
                 run.request().asker() + ", " + Utc.day(entries.getFirst().at()),
-                hasRun && run.state().over() ? new RunSummary(run).describeDuration() : "",
+                hasRun && run.state().isOver() ? new RunSummary(run).describeDuration() : "",
                 facts(view, run),
                 hasRun ? List.of(Lanes.of(entries)) : List.of(),
                 PlanPhase.of(plan).stream()
@@ -102,7 +102,7 @@ record RunPage(
                 told.size() > MOST_LINES ? Words.count(told.size() - MOST_LINES, "earlier line") : "");
     }
 
-    private static List<Fact> facts(CardView view, Progress run) {
+    private static List<Fact> facts(CardView view, RunProgress run) {
         var facts = new ArrayList<Fact>();
         view.facts()
                 .forEach(row ->
@@ -143,14 +143,14 @@ record RunPage(
     }
 
     /// Measures each step from its last start until it was verified.
-    private static Map<Integer, Duration> times(List<Entry> entries) {
+    private static Map<Integer, Duration> times(List<RunEntry> entries) {
         var begun = new HashMap<Mark, Instant>();
         var times = new HashMap<Integer, Duration>();
         for (var entry : entries) {
             if (entry.event() instanceof RunEvent.Intended(var mark)) {
                 begun.put(mark, entry.at());
             } else if (entry.event() instanceof RunEvent.Verified proof
-                    && !proof.mark().isBack()
+                    && !proof.mark().isUndo()
                     && begun.containsKey(proof.mark())) {
                 times.put(proof.mark().step(), Duration.between(begun.get(proof.mark()), entry.at()));
             }

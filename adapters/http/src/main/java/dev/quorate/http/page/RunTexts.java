@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -8,13 +8,13 @@ import java.util.function.UnaryOperator;
 public interface RunTexts {
 
     /// One line about an event.
-    record Told(Entry entry, String line) {}
+    record Told(RunEntry entry, String line) {}
 
-    List<Told> history(List<Entry> run);
+    List<Told> history(List<RunEntry> run);
 
     /// Masks every text from people, plans and hosts with the given function.
-    String markdown(List<Entry> run, UnaryOperator<String> veil);
+    String markdown(List<RunEntry> run, UnaryOperator<String> veil);
 
     /// The same as one page that needs no server.
-    String html(List<Entry> run, UnaryOperator<String> veil);
+    String html(List<RunEntry> run, UnaryOperator<String> veil);
 }

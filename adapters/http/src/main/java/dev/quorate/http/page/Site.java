@@ -9,9 +9,9 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.redaction.Redactor;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.Board;
 import dev.quorate.http.Call;
 import dev.quorate.http.OwnNames;
@@ -210,11 +210,11 @@ public final class Site {
     private Reply run(Call call, Viewer viewer) {
         var entries = call.lastSegment().matches("[A-Za-z0-9-]{1,64}")
                 ? sources.journal().entries(new RunId(call.lastSegment()))
-                : List.<Entry>of();
+                : List.<RunEntry>of();
         if (entries.isEmpty()) {
             return missing("run", viewer);
         }
-        var asked = Progress.of(entries.subList(0, 1));
+        var asked = RunProgress.of(entries.subList(0, 1));
         var cluster = viewer.clusters().get(asked.request().plan().ask().cluster());
         if (cluster == null) {
             return missing("run", viewer);

@@ -133,7 +133,7 @@ public final class ChannelSender<M> {
                 if (pausesOrEndsRun(run)) {
                     logs.endLogs(run.run(), entry.number());
                 }
-                if (run.state().over()) {
+                if (run.state().isOver()) {
                     waiting.addLast(
                             new Item.Attachments(run.run(), chatCaller.deadlineAfter(SUMMARY_WAITS, entry.at())));
                 }
@@ -176,7 +176,7 @@ public final class ChannelSender<M> {
             if (pausesOrEndsRun(run)) {
                 metadata.putAll(logs.endMetadata(run.run(), entry.number()));
             }
-            if (run.state().over() && !pictures.isSettled(run.run())) {
+            if (run.state().isOver() && !pictures.isSettled(run.run())) {
                 metadata.put(PictureSender.metadataKey(run.run()), PictureSender.OWED);
             }
         }
@@ -216,7 +216,7 @@ public final class ChannelSender<M> {
         entries.forEach(entry -> {
             waiting.remove(new Item.Line(entry));
             if (entry.outgoing().notice() instanceof Notice.RunChanged run
-                    && run.state().over()) {
+                    && run.state().isOver()) {
                 pictures.enqueue(run.run());
             }
         });

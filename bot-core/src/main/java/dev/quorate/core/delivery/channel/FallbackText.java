@@ -25,7 +25,7 @@ final class FallbackText {
                 "Plan " + run.plan() + ": "
                         + (run.state() == RunState.DENIED
                                 ? "ended without a change"
-                                : run.state().word()) + ".";
+                                : run.state().label()) + ".";
             case Notice.VoteCast vote ->
                 "A vote on plan " + vote.plan() + (vote.counted() ? " counts." : " does not count.");
             case Notice.HealthSeen seen -> seen.healthy() ? "The cluster is healthy." : "The cluster is not healthy.";

@@ -11,7 +11,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
-import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
 import java.util.HashMap;
@@ -174,7 +174,7 @@ final class LineSender<M> {
 
     /// The end of a run is a message of its own: people link to it and copy it.
     private static boolean isSummary(OutboxEntry entry) {
-        return noticeOf(entry) instanceof Notice.RunChanged run && run.state().over();
+        return noticeOf(entry) instanceof Notice.RunChanged run && run.state().isOver();
     }
 
     /// Uploads the entry's file. Returns empty if there is nothing left to wait for. All later lines wait for it, so
@@ -278,7 +278,7 @@ final class LineSender<M> {
     /// Returns whom to mention when the run needs a person or ends: the asker and the approvers.
     private List<String> usersToMention(OutboxEntry entry) {
         if (!(noticeOf(entry) instanceof Notice.RunChanged(var run, _, var state, _))
-                || !(state.over() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED)) {
+                || !(state.isOver() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED)) {
             return List.of();
         }
         return called.computeIfAbsent(entry.number(), _ -> {
@@ -287,8 +287,8 @@ final class LineSender<M> {
                             channelMetadata.requesterOf(run).stream(),
                             entries.isEmpty()
                                     ? Stream.empty()
-                                    : Progress.of(entries)
-                                            .peopleIn(context.dialect().chat())
+                                    : RunProgress.of(entries)
+                                            .accountsIn(context.dialect().chat())
                                             .stream())
                     .distinct()
                     .toList();

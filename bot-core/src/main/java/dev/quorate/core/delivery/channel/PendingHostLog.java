@@ -5,8 +5,8 @@ import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
-import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.OutputGapMarker;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
 import java.time.Instant;
@@ -59,7 +59,7 @@ final class PendingHostLog {
     }
 
     static String name(RunId run, Mark mark) {
-        return run + "/" + (mark.isBack() ? "-" : "") + mark.step();
+        return run + "/" + (mark.isUndo() ? "-" : "") + mark.step();
     }
 
     String name() {
@@ -73,7 +73,7 @@ final class PendingHostLog {
     void add(OutboxEntry entry, Notice.HostLines output, Optional<Slice> slice) {
         entries.add(entry.number());
         newest = entry.at();
-        lines += slice.map(Slice::received).orElse((long) output.lines().size());
+        lines += slice.map(Slice::receivedLines).orElse((long) output.lines().size());
         left += slice.map(Slice::left).orElse(0L);
         isSpilled |= slice.isPresent();
         isShown = false;
@@ -89,7 +89,7 @@ final class PendingHostLog {
         last.addLast(line);
         if (last.size() > SHOWN) {
             var hidden = last.removeFirst();
-            if (GapMarker.is(hidden) && remarks.size() < MOST_REMARKS) {
+            if (OutputGapMarker.isMarker(hidden) && remarks.size() < MOST_REMARKS) {
                 remarks.add(hidden);
             } else if (errors.size() < MOST_REMARKS && HostOutputLayout.isError(hidden)) {
                 errors.putIfAbsent(HostOutputLayout.similarityKey(hidden), hidden);
@@ -137,7 +137,7 @@ final class PendingHostLog {
         some.addAll(errors.values());
         some.addAll(remarks);
         if (left > 0) {
-            some.add(GapMarker.of(left + " lines came that were not kept; read them on the host"));
+            some.add(OutputGapMarker.of(left + " lines came that were not kept; read them on the host"));
         }
         some.addAll(last);
         return List.copyOf(some);

@@ -7,7 +7,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.picture.PngImage;
 import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -88,7 +88,7 @@ public final class PictureSender<M> {
         };
     }
 
-    private static Optional<DrawnPicture> draw(RunId run, List<Entry> entries) {
+    private static Optional<DrawnPicture> draw(RunId run, List<RunEntry> entries) {
         try {
             return hasStarted(entries)
                     ? Optional.of(new DrawnPicture(
@@ -101,7 +101,7 @@ public final class PictureSender<M> {
     }
 
     /// A run that never began has nothing to show.
-    private static boolean hasStarted(List<Entry> entries) {
+    private static boolean hasStarted(List<RunEntry> entries) {
         return entries.stream().anyMatch(entry -> entry.event() instanceof RunEvent.Permitted);
     }
 

@@ -1,8 +1,8 @@
 package dev.quorate.core.port.store;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -15,21 +15,21 @@ public interface AuditRecord {
     /// already in that position, so that two executors of one run cannot both continue.
     ///
     /// The outbox entries are stored if and only if the event is, so that the chats report exactly what happened.
-    Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries);
+    RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries);
 
     /// Makes the outbox entries about a newly recorded event, for chats that can be unreachable.
     interface NoticeFactory {
         /// - `sealed`: the checkpoint including the event; EMPTY in an audit record that has no hashes
-        List<Outbox.Outgoing> createFor(Checkpoint sealed);
+        List<Outbox.Outgoing> createFor(AuditCheckpoint sealed);
     }
 
     /// Appends an event without outbox entries.
-    default Entry append(RunId run, long after, Instant at, RunEvent event) {
+    default RunEntry append(RunId run, long after, Instant at, RunEvent event) {
         return append(run, after, at, event, _ -> List.of());
     }
 
     /// The events of a run in order; empty for a run that is not known.
-    List<Entry> entries(RunId run);
+    List<RunEntry> entries(RunId run);
 
     /// All runs, newest first.
     List<RunId> runs();

@@ -11,7 +11,7 @@ import dev.quorate.core.delivery.VirtualDispatcher;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
-import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -137,12 +137,12 @@ final class PictureSenderTest {
         }
 
         @Override
-        public Entry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory entries) {
+        public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory entries) {
             return auditRecord.append(run, after, at, event, entries);
         }
 
         @Override
-        public List<Entry> entries(RunId run) {
+        public List<RunEntry> entries(RunId run) {
             reads++;
             return auditRecord.entries(run);
         }

@@ -31,12 +31,12 @@ import java.util.stream.Stream;
 /// - Where the run has started etcd, the log says who it is. It only has to run.
 /// - Where the run holds etcd down, the steps since the mask run again, as far as they do not hold any more.
 /// - Elsewhere nothing of ours was lost.
-public record Reboot(Progress run, Address host, ClusterState seen) {
+public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     /// An approved step that runs again. `action` is the step's own, but never overwrites what that has set aside.
-    public record Repeat(int step, Check before, Action action, Check after) {}
+    public record RepeatedStep(int step, Check before, Action action, Check after) {}
 
     /// What a step leaves on its host, as far as a boot matters.
-    private enum Leaves {
+    private enum HostEffect {
         MASK,
         NO_DATA,
         DATA,
@@ -46,23 +46,23 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
     }
 
     /// Returns the hosts that are the same machines as before, with another boot id.
-    public static List<Reboot> in(Progress run, ClusterState seen) {
+    public static List<RebootRecovery> findReboots(RunProgress run, ClusterState seen) {
         var known = run.baseline().facts();
         return seen.hosts().stream()
                 .filter(view -> view.seen()
                         .filter(facts -> facts.machineId().equals(known.get("machine/" + view.address()))
                                 && !facts.bootId().equals(known.get("boot/" + view.address())))
                         .isPresent())
-                .map(view -> new Reboot(run, view.address(), seen))
+                .map(view -> new RebootRecovery(run, view.address(), seen))
                 .toList();
     }
 
     /// Returns the steps to repeat for all of these hosts, in the order of the plan.
-    public static List<Repeat> repeats(List<Reboot> reboots) {
+    public static List<RepeatedStep> stepsToRepeat(List<RebootRecovery> reboots) {
         return reboots.stream()
-                .flatMap(reboot -> reboot.repeats().stream())
+                .flatMap(reboot -> reboot.stepsToRepeat().stream())
                 .distinct()
-                .sorted(Comparator.comparingInt(Repeat::step))
+                .sorted(Comparator.comparingInt(RepeatedStep::step))
                 .toList();
     }
 
@@ -71,7 +71,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
     }
 
     /// Says why the host is not fit for the plan after its boot. It may become so, as when a disk is mounted late.
-    public Optional<String> obstacle() {
+    public Optional<String> findObstacle() {
         if (plan().focus().stream().noneMatch(focus -> focus.address().equals(host))) {
             return Optional.empty();
         }
@@ -79,7 +79,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
         if (!absent.isEmpty()) {
             return Optional.of(absent.getFirst().directory() + " is not mounted");
         }
-        if (last(Leaves.PROCESS).isPresent() && !isWithoutEtcd()) {
+        if (lastStepLeaving(HostEffect.PROCESS).isPresent() && !isWithoutEtcd()) {
             return holdsLogOfAMember()
                     ? Optional.empty()
                     : Optional.of("its data directory does not hold the log of its member");
@@ -87,7 +87,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
         var key = "data/" + host;
         var was = plan().fingerprint().facts().getOrDefault(key, "");
         var isSetAside = IntStream.rangeClosed(1, Math.max(run.begun(), run.verified()))
-                .anyMatch(number -> leaves(number) == Leaves.NO_DATA);
+                .anyMatch(number -> hostEffectOf(number) == HostEffect.NO_DATA);
         return isSetAside
                         || !plan().fingerprint().hasLogOn(host)
                         || was.equals(seen.fingerprint().facts().get(key))
@@ -97,7 +97,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
 
     /// Without a quorum there is no list, and the cluster's id decides.
     private boolean holdsLogOfAMember() {
-        return log(seen, host)
+        return walIdentity(seen, host)
                 .filter(log -> log.cluster().equals(plan().clusterId()))
                 .filter(log -> !(seen.health() instanceof ClusterHealth.Clear health)
                         || health.member(log.member()).isPresent())
@@ -107,30 +107,30 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
     /// Evaluates the check before a step. A host that is to join must be empty, so that it brings no other identity.
     /// But after a boot it may hold the log of the very member that this run added. That member has answered the
     /// leader, and must never start empty again.
-    public static Verdict before(Progress run, Check check, ClusterState seen) {
+    public static Verdict evaluatePrecondition(RunProgress run, Check check, ClusterState seen) {
         return check instanceof HostCheck.NoData(var host, _) && hasJoined(run, host, seen)
                 ? Verdict.holds(host + " holds the log of the member that was added")
                 : check.on(seen);
     }
 
     /// Like `before`, for the step at the mark. A start that has failed may also have left files, but no log.
-    public static Verdict beforeNext(Progress run, ClusterState seen) {
+    public static Verdict evaluateNextPrecondition(RunProgress run, ClusterState seen) {
         var step = run.plan().step(run.mark().step());
         return step.action().effects().starts().isPresent()
                         && step.before() instanceof HostCheck.NoData(var host, _)
                         && run.begun() == run.mark().step()
                         && seen.data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
                 ? Verdict.holds(host + " holds no log")
-                : before(run, step.before(), seen);
+                : evaluatePrecondition(run, step.before(), seen);
     }
 
-    private static boolean hasJoined(Progress run, Address host, ClusterState seen) {
+    private static boolean hasJoined(RunProgress run, Address host, ClusterState seen) {
         var plan = run.plan();
         var list = (seen.health() instanceof ClusterHealth.Clear ? seen.fingerprint() : run.baseline()).facts();
         var added = plan.steps().subList(0, run.begun()).stream()
                 .flatMap(step -> step.action().adds().stream())
                 .reduce((_, later) -> later);
-        return log(seen, host)
+        return walIdentity(seen, host)
                 .filter(log -> log.cluster().equals(plan.clusterId()))
                 .map(log -> list.get("member/" + log.member()))
                 .filter(member ->
@@ -138,39 +138,39 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
                 .isPresent();
     }
 
-    private static Optional<HostView.WalIdentity> log(ClusterState seen, Address host) {
+    private static Optional<HostView.WalIdentity> walIdentity(ClusterState seen, Address host) {
         return seen.wal(host);
     }
 
-    private List<Repeat> repeats() {
-        var masked = last(Leaves.MASK).orElse(0);
-        var started = last(Leaves.PROCESS).orElse(0);
+    private List<RepeatedStep> stepsToRepeat() {
+        var masked = lastStepLeaving(HostEffect.MASK).orElse(0);
+        var started = lastStepLeaving(HostEffect.PROCESS).orElse(0);
         if (started > masked && started + 1 == run.mark().step() && mayLackItsOverride(started)) {
-            return Stream.concat(since(masked).stream(), Stream.of(start(started)))
+            return Stream.concat(repeatStepsSince(masked).stream(), Stream.of(repeatStart(started)))
                     .toList();
         }
         if (started > masked) {
-            return isWithoutEtcd() ? List.of() : List.of(start(started));
+            return isWithoutEtcd() ? List.of() : List.of(repeatStart(started));
         }
-        return masked == 0 || hasStartedAsPlanned() || mustKeepVoting(masked) ? List.of() : since(masked);
+        return masked == 0 || hasStartedAsPlanned() || mustKeepVoting(masked) ? List.of() : repeatStepsSince(masked);
     }
 
     /// Returns the start again, if the run has started etcd on this host, and it is stopped with its own data intact.
-    public Optional<Repeat> startAgain() {
-        return Optional.ofNullable(run.started().get(host))
+    public Optional<RepeatedStep> findStartToRepeat() {
+        return Optional.ofNullable(run.startedHosts().get(host))
                 .filter(_ -> seen.unit(host)
                         .filter(unit -> unit.stopped() && !unit.masked())
                         .isPresent())
-                .filter(_ -> !isWithoutEtcd() && obstacle().isEmpty())
+                .filter(_ -> !isWithoutEtcd() && findObstacle().isEmpty())
                 .filter(_ -> new StartSafety(seen, StartRequest.toRejoin(host, seen))
                         .defect()
                         .isEmpty())
-                .map(this::start);
+                .map(this::repeatStart);
     }
 
-    private Repeat start(int number) {
+    private RepeatedStep repeatStart(int number) {
         var unit = plan().focusOf(plan().step(number)).orElseThrow().unit();
-        return new Repeat(number, new Check.Anything(), action(number), new HostCheck.Runs(host, unit));
+        return new RepeatedStep(number, new Check.Anything(), actionOf(number), new HostCheck.Runs(host, unit));
     }
 
     /// Without its manifest, kubelet starts no etcd.
@@ -182,11 +182,11 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
 
     /// Whether the boot has done all that the next steps would do, up to the start.
     private boolean hasStartedAsPlanned() {
-        for (var number = run.mark().step(); number <= run.steps() && isHere(number); number++) {
+        for (var number = run.mark().step(); number <= run.stepCount() && isOnThisHost(number); number++) {
             if (!(plan().step(number).after().on(seen) instanceof Verdict.Holds)) {
                 return false;
             }
-            if (leaves(number) == Leaves.PROCESS) {
+            if (hostEffectOf(number) == HostEffect.PROCESS) {
                 return !mayLackItsOverride(number);
             }
         }
@@ -195,7 +195,8 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
 
     /// A boot starts the survivor without force-new-cluster. It answers then, and waits for the others for ever.
     private boolean mayLackItsOverride(int number) {
-        return action(number).change() instanceof Change.StandAlone && !(seen.health() instanceof ClusterHealth.Clear);
+        return actionOf(number).change() instanceof Change.StandAlone
+                && !(seen.health() instanceof ClusterHealth.Clear);
     }
 
     /// A member that was to be given up has come back healthy. The check before the next step says so.
@@ -207,20 +208,20 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
                 && health.member(member).filter(health::healthy).isPresent();
     }
 
-    private List<Repeat> since(int masked) {
-        var repeats = new ArrayList<Repeat>();
-        repeats.add(new Repeat(
+    private List<RepeatedStep> repeatStepsSince(int masked) {
+        var repeats = new ArrayList<RepeatedStep>();
+        repeats.add(new RepeatedStep(
                 masked,
                 new Check.Anything(),
-                action(masked),
+                actionOf(masked),
                 plan().step(masked).after()));
-        for (var number = masked + 1; number <= done(); number++) {
+        for (var number = masked + 1; number <= lastDoneStep(); number++) {
             var step = plan().step(number);
-            var stays = last(Leaves.DATA).orElse(0) < number && !hasJoined(run, host, seen);
-            if (leaves(number) == Leaves.READY_TO_START || comparesStoredData(number)) {
-                repeats.add(new Repeat(number, step.before(), step.action(), step.after()));
-            } else if (leaves(number) == Leaves.NO_DATA && stays) {
-                repeats.add(new Repeat(number, step.before(), underAnotherName(step), step.after()));
+            var stays = lastStepLeaving(HostEffect.DATA).orElse(0) < number && !hasJoined(run, host, seen);
+            if (hostEffectOf(number) == HostEffect.READY_TO_START || comparesStoredData(number)) {
+                repeats.add(new RepeatedStep(number, step.before(), step.action(), step.after()));
+            } else if (hostEffectOf(number) == HostEffect.NO_DATA && stays) {
+                repeats.add(new RepeatedStep(number, step.before(), withBootSuffix(step), step.after()));
             }
         }
         return repeats;
@@ -232,11 +233,11 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
         return !step.changes()
                 && step.after().details().contains(Detail.ALL_STORED_DATA)
                 && plan().steps().subList(number, Math.max(number, run.begun())).stream()
-                        .map(later -> leaves(later.action()))
-                        .noneMatch(leaves -> leaves == Leaves.NO_DATA || leaves == Leaves.PROCESS);
+                        .map(later -> hostEffectOf(later.action()))
+                        .noneMatch(hostEffect -> hostEffect == HostEffect.NO_DATA || hostEffect == HostEffect.PROCESS);
     }
 
-    private Action underAnotherName(Step step) {
+    private Action withBootSuffix(Step step) {
         var aside = (Action.SetAside) step.action();
         return new Action.SetAside(
                 host,
@@ -245,10 +246,10 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
     }
 
     /// Returns the last step that is done. A rename counts even if the boot came before its verification.
-    private int done() {
+    private int lastDoneStep() {
         var next = run.mark().step();
         return next <= run.begun()
-                        && action(next)
+                        && actionOf(next)
                                 .as(Action.SetAside.class)
                                 .map(aside -> new HostCheck.DataEntry(
                                         aside.host(), aside.dataDirectory(), "member." + aside.suffix()))
@@ -258,24 +259,24 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
                 : next - 1;
     }
 
-    private OptionalInt last(Leaves what) {
-        return IntStream.rangeClosed(1, done())
-                .filter(number -> leaves(number) == what)
+    private OptionalInt lastStepLeaving(HostEffect what) {
+        return IntStream.rangeClosed(1, lastDoneStep())
+                .filter(number -> hostEffectOf(number) == what)
                 .max();
     }
 
-    private Leaves leaves(int number) {
-        return isHere(number) ? leaves(action(number)) : Leaves.LASTING;
+    private HostEffect hostEffectOf(int number) {
+        return isOnThisHost(number) ? hostEffectOf(actionOf(number)) : HostEffect.LASTING;
     }
 
-    private static Leaves leaves(Action action) {
+    private static HostEffect hostEffectOf(Action action) {
         return switch (action) {
-            case Action.Fence _, Action.StopMember _ -> Leaves.MASK;
-            case Action.SetAside _ -> Leaves.NO_DATA;
-            case Action.RestoreData _, Action.PutBack _ -> Leaves.DATA;
+            case Action.Fence _, Action.StopMember _ -> HostEffect.MASK;
+            case Action.SetAside _ -> HostEffect.NO_DATA;
+            case Action.RestoreData _, Action.PutBack _ -> HostEffect.DATA;
             case Action.CommitLog _, Action.WriteSettings _, Action.WriteDropIn _, Action.UnmaskAndReload _ ->
-                Leaves.READY_TO_START;
-            case Action.Starts _, Action.UnmaskAndStart _ -> Leaves.PROCESS;
+                HostEffect.READY_TO_START;
+            case Action.Starts _, Action.UnmaskAndStart _ -> HostEffect.PROCESS;
             case Action.RemoveDropIn _,
                     Action.RemoveSettings _,
                     Action.MoveManifest _,
@@ -290,15 +291,15 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
                     Action.BackUpData _,
                     Action.SendSnapshot _,
                     Action.OnCluster _,
-                    Action.Look _ -> Leaves.LASTING;
+                    Action.Look _ -> HostEffect.LASTING;
         };
     }
 
-    private boolean isHere(int number) {
-        return action(number).effects().host().filter(host::equals).isPresent();
+    private boolean isOnThisHost(int number) {
+        return actionOf(number).effects().host().filter(host::equals).isPresent();
     }
 
-    private Action action(int number) {
+    private Action actionOf(int number) {
         return plan().step(number).action();
     }
 

@@ -10,22 +10,22 @@ import java.util.regex.Pattern;
 /// - `head`: SHA-256 in 64 hex digits, or a prefix that somebody wrote down; empty at 0
 /// - `ofRun`: the same hash over the events of the run that ended there; empty if none did. It serves readers who have
 ///   only that run's events and so cannot compute `head`
-public record Checkpoint(long position, String head, String ofRun) {
-    public static final Checkpoint EMPTY = new Checkpoint(0, "");
+public record AuditCheckpoint(long position, String head, String ofRun) {
+    public static final AuditCheckpoint EMPTY = new AuditCheckpoint(0, "");
 
     private static final int SPOKEN = 32;
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,15}):([0-9a-f]{16,64})(?::([0-9a-f]{16,64}))?");
 
     /// Creates a checkpoint at which no run ended.
-    public Checkpoint(long position, String head) {
+    public AuditCheckpoint(long position, String head) {
         this(position, head, "");
     }
 
     /// Parses `412:9f3c2ab1...` or `412:9f3c2ab1...:77b0e1d2...`, with 16 to 64 digits each.
-    public static Optional<Checkpoint> of(String text) {
+    public static Optional<AuditCheckpoint> parse(String text) {
         var match = TEXT.matcher(text);
         return match.matches()
-                ? Optional.of(new Checkpoint(
+                ? Optional.of(new AuditCheckpoint(
                         Long.parseLong(match.group(1)),
                         match.group(2),
                         Optional.ofNullable(match.group(3)).orElse("")))
@@ -33,11 +33,11 @@ public record Checkpoint(long position, String head, String ofRun) {
     }
 
     /// Returns the form posted in chats: 128 bits of each hash, too many to match by brute force.
-    public String text() {
-        return position + ":" + spoken(head) + (ofRun.isEmpty() ? "" : ":" + spoken(ofRun));
+    public String toShortText() {
+        return position + ":" + shortenHash(head) + (ofRun.isEmpty() ? "" : ":" + shortenHash(ofRun));
     }
 
-    private static String spoken(String hash) {
+    private static String shortenHash(String hash) {
         return hash.substring(0, Math.min(SPOKEN, hash.length()));
     }
 }

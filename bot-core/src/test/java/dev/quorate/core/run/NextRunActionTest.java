@@ -13,18 +13,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Events in, the next move out. The plan has seven steps; step 3 is the point of no return, steps 1 and 7
 /// only read.
-class NextTest {
+class NextRunActionTest {
     private static String next(String walk) {
-        return switch (Next.of(SampleRuns.progress(walk))) {
-            case Next.Begin(var mark) -> "begin " + mark;
-            case Next.Prove(var mark) -> "prove " + mark;
-            case Next.FindOut(var mark) -> "find out " + mark;
-            case Next.Ask(var mark) -> "ask " + mark;
-            case Next.Stop _ -> "stop";
-            case Next.Wait _ -> "wait";
-            case Next.Finish _ -> "finish";
-            case Next.GiveUp _ -> "give up";
-            case Next.Nothing _ -> "nothing";
+        return switch (NextRunAction.of(SampleRuns.progress(walk))) {
+            case NextRunAction.BeginStep(var mark) -> "begin " + mark;
+            case NextRunAction.VerifyStep(var mark) -> "prove " + mark;
+            case NextRunAction.ResolveUnknown(var mark) -> "find out " + mark;
+            case NextRunAction.AskPerson(var mark) -> "ask " + mark;
+            case NextRunAction.Stop _ -> "stop";
+            case NextRunAction.WaitForPerson _ -> "wait";
+            case NextRunAction.Finish _ -> "finish";
+            case NextRunAction.EndRollback _ -> "give up";
+            case NextRunAction.Nothing _ -> "nothing";
         };
     }
 
@@ -84,7 +84,8 @@ class NextTest {
         needsperson                  | NEEDS_PERSON | UNTOUCHED    | Choose.
         stop stopped                 | STOPPED      | UNTOUCHED    | Nothing has been changed.
         """)
-    void the_state_and_what_was_said_last_are_told(String walk, RunState state, Progress.Phase phase, String last) {
+    void the_state_and_what_was_said_last_are_told(
+            String walk, RunState state, RunProgress.StepPhase phase, String last) {
         var progress = SampleRuns.progress("permitted " + walk);
         assertThat(progress.state()).isEqualTo(state);
         assertThat(progress.phase()).isEqualTo(phase);
@@ -132,7 +133,8 @@ class NextTest {
         assertThat(next(walk + " did:-5")).isEqualTo("begin undo of step 4");
         assertThat(next(walk + " did:-5 did:-4")).isEqualTo("give up");
         assertThat(SampleRuns.progress(walk + " did:-5 did:-4").mark().step()).isEqualTo(Plans.POINT_OF_NO_RETURN);
-        assertThat(SampleRuns.progress(walk + " did:-5 did:-4").pointsPassed()).containsExactly(3);
+        assertThat(SampleRuns.progress(walk + " did:-5 did:-4").passedPointsOfNoReturn())
+                .containsExactly(3);
     }
 
     @Test
@@ -169,10 +171,10 @@ class NextTest {
             })
     void folding_one_event_at_a_time_is_folding_them_all(String words) {
         var entries = SampleRuns.entries(words);
-        var step = Progress.of(entries.subList(0, 1));
+        var step = RunProgress.of(entries.subList(0, 1));
         for (var count = 2; count <= entries.size(); count++) {
-            step = step.with(entries.get(count - 1));
-            assertThat(step).isEqualTo(Progress.of(entries.subList(0, count)));
+            step = step.withEntry(entries.get(count - 1));
+            assertThat(step).isEqualTo(RunProgress.of(entries.subList(0, count)));
         }
     }
 
@@ -181,16 +183,17 @@ class NextTest {
         var entries = SampleRuns.entries("voted permitted did:1");
         var gap = new ArrayList<>(entries);
         gap.remove(2);
-        assertThatThrownBy(() -> Progress.of(gap))
+        assertThatThrownBy(() -> RunProgress.of(gap))
                 .hasMessageContaining("event 4 of " + SampleRuns.RUN + " does not follow 2");
         var twice = new ArrayList<>(entries.subList(0, 2));
         twice.add(entries.get(1));
-        assertThatThrownBy(() -> Progress.of(twice)).hasMessageContaining("does not follow");
-        assertThatThrownBy(() -> Progress.of(entries.subList(1, 3))).hasMessageContaining("begins with its proposal");
-        assertThatThrownBy(() -> Progress.of(List.of())).hasMessageContaining("begins with its proposal");
-        var again = new Entry(
+        assertThatThrownBy(() -> RunProgress.of(twice)).hasMessageContaining("does not follow");
+        assertThatThrownBy(() -> RunProgress.of(entries.subList(1, 3)))
+                .hasMessageContaining("begins with its proposal");
+        assertThatThrownBy(() -> RunProgress.of(List.of())).hasMessageContaining("begins with its proposal");
+        var again = new RunEntry(
                 SampleRuns.RUN, 2, entries.getFirst().at(), entries.getFirst().event());
-        assertThatThrownBy(() -> Progress.of(List.of(entries.getFirst(), again)))
+        assertThatThrownBy(() -> RunProgress.of(List.of(entries.getFirst(), again)))
                 .hasMessageContaining("proposed twice");
     }
 
@@ -214,12 +217,13 @@ class NextTest {
 
     @Test
     void reading_touches_nothing_and_an_intended_change_may_have() {
-        assertThat(SampleRuns.progress("permitted did:1").touched()).isFalse();
-        assertThat(SampleRuns.progress("permitted did:1 intended:2").touched()).isTrue();
-        assertThat(SampleRuns.progress("permitted did:1 did:2 intended:3").pointsPassed())
+        assertThat(SampleRuns.progress("permitted did:1").hasChangedAnything()).isFalse();
+        assertThat(SampleRuns.progress("permitted did:1 intended:2").hasChangedAnything())
+                .isTrue();
+        assertThat(SampleRuns.progress("permitted did:1 did:2 intended:3").passedPointsOfNoReturn())
                 .containsExactly(3);
         assertThat(SampleRuns.progress("permitted did:1 did:2 intended:3 failed:3")
-                        .pointsPassed())
+                        .passedPointsOfNoReturn())
                 .isEmpty();
     }
 }

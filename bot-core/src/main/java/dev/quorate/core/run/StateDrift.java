@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// the plan was approved for a different state. These changes are explained:
 ///
 /// - facts about a host that a step has touched, except its machine id
-/// - a new boot id, once `Reboot` has put back what the boot took, and an etcd that the boot has started
+/// - a new boot id, once `RebootRecovery` has put back what the boot took, and an etcd that the boot has started
 /// - members that this plan removes or adds, and the exit of etcd on a removed member, but not its return to the list
 /// - a new leader (the guard checks that before each step), and a voter that recovered and shows its version again
 /// - if there was no quorum, all facts about members once a step has started one
@@ -33,23 +33,23 @@ import java.util.stream.Stream;
 /// - all facts about members while a plan stops a cluster that served
 /// - all facts about the members of a restored cluster that is expected to refuse our login
 /// - the quorum that a lone etcd 2 voter loses when a step adds a second voter
-public final class Drift {
-    private Drift() {}
+public final class StateDrift {
+    private StateDrift() {}
 
     /// Returns the differences that currently block this run's next step. The second half of a restart gives back what
     /// the first has taken, as an undo does.
-    public static List<Fingerprint.Difference> of(Progress run, Fingerprint now) {
+    public static List<Fingerprint.Difference> findBlocking(RunProgress run, Fingerprint now) {
         var plan = run.plan();
-        return run.mark().isBack() || plan.bringsBack(run.mark().step())
-                ? blockingUndo(plan, run.begun(), run.baseline(), now)
-                : unexplained(plan, run.begun(), run.baseline(), now).stream()
+        return run.mark().isUndo() || plan.bringsBack(run.mark().step())
+                ? findBlockingUndo(plan, run.begun(), run.baseline(), now)
+                : findUnexplained(plan, run.begun(), run.baseline(), now).stream()
                         .filter(difference -> !isNewBoot(difference))
                         .toList();
     }
 
     /// Whether one of these differences can never go away: a removed member's id does not return, and neither does a
     /// machine that was installed anew.
-    public static boolean isForGood(List<Fingerprint.Difference> differences) {
+    public static boolean isPermanent(List<Fingerprint.Difference> differences) {
         var hasList = differences.stream().noneMatch(one -> one.kind().equals("cluster"));
         return differences.stream().anyMatch(one -> switch (one.kind()) {
             case "member" -> hasList && one.is().isEmpty();
@@ -59,7 +59,7 @@ public final class Drift {
     }
 
     /// Whether a member that this run has removed is in the member list again. The cluster has then lost data.
-    public static boolean hasRemovedMemberBack(Progress run, List<Fingerprint.Difference> differences) {
+    public static boolean hasRemovedMemberBack(RunProgress run, List<Fingerprint.Difference> differences) {
         return differences.stream().anyMatch(one -> isListedAgain(run.plan(), run.begun(), run.baseline(), one));
     }
 
@@ -94,22 +94,22 @@ public final class Drift {
 
     /// `begun` is the last step that may have acted, 0 for none. The id of a member
     /// that the plan added is found in either observation by its peer URL.
-    public static List<Fingerprint.Difference> unexplained(
+    public static List<Fingerprint.Difference> findUnexplained(
             Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var differences = baseline.differences(now);
         if (differences.isEmpty()) {
             return differences;
         }
-        var ours = members(plan, begun, baseline);
-        ours.addAll(members(plan, begun, now));
-        var touched = addresses(plan, begun);
-        var leaving = leaving(plan, begun);
+        var ours = changedMemberIds(plan, begun, baseline);
+        ours.addAll(changedMemberIds(plan, begun, now));
+        var touched = touchedHosts(plan, begun);
+        var leaving = removedMemberHosts(plan, begun);
         var reborn = mayHaveRegainedQuorum(plan, begun, baseline)
-                || (plan.renewsCertificates() && isLost(plan.fingerprint()))
+                || (plan.renewsCertificates() && hasNoQuorum(plan.fingerprint()))
                 || isLockedOutAsPlanned(plan, begun)
-                || isStalled(plan, begun, now)
-                || isWholeAgain(plan, begun, baseline, now)
-                || isGivenUp(plan, begun, baseline, now);
+                || isQuorumLostAsPlanned(plan, begun, now)
+                || isSplitOver(plan, begun, baseline, now)
+                || isStoppedOnPurpose(plan, begun, baseline, now);
         return differences.stream()
                 .filter(difference -> !(reborn && isAboutMembers(difference)))
                 .filter(difference -> !(difference.kind().equals("run")
@@ -128,15 +128,15 @@ public final class Drift {
     /// checks each such step. Without a quorum nobody reports the members, and the voter that we stopped may be
     /// the missing one. Nor does a quorum forbid it that has come back during a recovery, or the sides of a split
     /// that the undo starts again.
-    public static List<Fingerprint.Difference> blockingUndo(
+    public static List<Fingerprint.Difference> findBlockingUndo(
             Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
-        var touched = addresses(plan, begun);
-        var isLost = isLost(now);
+        var touched = touchedHosts(plan, begun);
+        var isLost = hasNoQuorum(now);
         var mayBeSplit = !plan.splitSides().isEmpty()
                 && plan.steps().stream().limit(begun).noneMatch(Step::pointOfNoReturn);
-        var isBack =
-                isLost(baseline) && plan.clusterId().hex().equals(now.facts().get("cluster"));
-        return unexplained(plan, begun, baseline, now).stream()
+        var isBack = hasNoQuorum(baseline)
+                && plan.clusterId().hex().equals(now.facts().get("cluster"));
+        return findUnexplained(plan, begun, baseline, now).stream()
                 .filter(difference -> switch (difference.kind()) {
                     case "cluster", "member" -> !isLost && !isBack && !mayBeSplit;
                     case "machine" ->
@@ -155,9 +155,9 @@ public final class Drift {
     /// Returns the next baseline after a step was verified: the new fingerprint, but with the old facts where the
     /// new ones are unexplained. A change during a step thus stops the run before its next step, unless it is gone
     /// by then.
-    static Fingerprint accepted(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+    static Fingerprint nextBaseline(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var facts = new TreeMap<>(now.facts());
-        unexplained(plan, begun, baseline, now).forEach(strange -> {
+        findUnexplained(plan, begun, baseline, now).forEach(strange -> {
             if (strange.was().isEmpty()) {
                 facts.remove(strange.key());
             } else {
@@ -171,10 +171,10 @@ public final class Drift {
     /// founded the cluster again. The data of the removed member may then be the only copy.
     private static boolean isListedAgain(
             Plan plan, int begun, Fingerprint baseline, Fingerprint.Difference difference) {
-        return !isLost(baseline)
+        return !hasNoQuorum(baseline)
                 && difference.kind().equals("member")
                 && difference.was().isEmpty()
-                && explained(plan, begun)
+                && explainedFacts(plan, begun)
                         .anyMatch(fact ->
                                 fact instanceof Fact.Exit(var id) && id.hex().equals(difference.subject()));
     }
@@ -207,37 +207,38 @@ public final class Drift {
                 && MemberFact.parse(difference.was())
                         .filter(was -> was.learner()
                                 && MemberFact.parse(difference.is()).equals(Optional.of(was.promoted())))
-                        .filter(was -> explained(plan, begun)
+                        .filter(was -> explainedFacts(plan, begun)
                                 .anyMatch(fact -> fact instanceof Fact.Promotion(var url) && was.isAt(url)))
                         .isPresent();
     }
 
-    private static boolean isLost(Fingerprint look) {
-        return Fingerprint.NO_QUORUM.equals(look.facts().get("cluster"));
+    private static boolean hasNoQuorum(Fingerprint observed) {
+        return Fingerprint.NO_QUORUM.equals(observed.facts().get("cluster"));
     }
 
     /// Once a step has started a member, a cluster that had no quorum may have one again.
     private static boolean mayHaveRegainedQuorum(Plan plan, int begun, Fingerprint baseline) {
-        return isLost(baseline)
-                && effects(plan, begun).anyMatch(effects -> effects.starts().isPresent());
+        return hasNoQuorum(baseline)
+                && effectsSoFar(plan, begun)
+                        .anyMatch(effects -> effects.starts().isPresent());
     }
 
     private static boolean isLockedOutAsPlanned(Plan plan, int begun) {
         return plan.steps().stream().anyMatch(step -> step.after() instanceof RecoveryCheck.ServesOrDenies)
-                && effects(plan, begun).anyMatch(Effects::runsUnit);
+                && effectsSoFar(plan, begun).anyMatch(Effects::runsUnit);
     }
 
     /// Once a step has stopped the member that was a cluster of its own, the others can be seen.
-    private static boolean isWholeAgain(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+    private static boolean isSplitOver(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         return baseline.isSplit()
                 && plan.clusterId().hex().equals(now.facts().get("cluster"))
-                && effects(plan, begun).anyMatch(Effects::stops);
+                && effectsSoFar(plan, begun).anyMatch(Effects::stops);
     }
 
     /// Adding a voter to a lone voter costs the quorum until the new one has started. Undoing a lone start also leaves
     /// no quorum.
-    private static boolean isStalled(Plan plan, int begun, Fingerprint now) {
-        return isLost(now)
+    private static boolean isQuorumLostAsPlanned(Plan plan, int begun, Fingerprint now) {
+        return hasNoQuorum(now)
                 && plan.steps().subList(0, begun).stream()
                         .anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone
                                 || (step.risk() == Risk.DISASTER
@@ -246,16 +247,17 @@ public final class Drift {
 
     /// A healthy majority is stopped on purpose: for a member that has the data which it lacks, or for a restore. The
     /// restore was approved for a cluster that serves, so a quorum that comes and goes meanwhile changes nothing.
-    private static boolean isGivenUp(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+    private static boolean isStoppedOnPurpose(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var isMeant = plan.makesItAnew()
-                ? !isLost(plan.fingerprint()) && (isLost(now) || isSameCluster(plan.fingerprint(), now))
-                : (!isLost(baseline) || !plan.splitSides().isEmpty())
+                ? !hasNoQuorum(plan.fingerprint()) && (hasNoQuorum(now) || isSameCluster(plan.fingerprint(), now))
+                : (!hasNoQuorum(baseline) || !plan.splitSides().isEmpty())
                         && plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
         return isMeant
-                && effects(plan, begun)
+                && effectsSoFar(plan, begun)
                         .anyMatch(
                                 effects -> effects.stops() || effects.etcd() instanceof Effects.Lifecycle.LeftToKubelet)
-                && effects(plan, begun).noneMatch(effects -> effects.starts().isPresent());
+                && effectsSoFar(plan, begun)
+                        .noneMatch(effects -> effects.starts().isPresent());
     }
 
     private static boolean isSameCluster(Fingerprint one, Fingerprint other) {
@@ -283,37 +285,38 @@ public final class Drift {
     }
 
     /// Hex ids of the members that the steps so far remove or add.
-    private static Set<String> members(Plan plan, int begun, Fingerprint look) {
-        return explained(plan, begun)
+    private static Set<String> changedMemberIds(Plan plan, int begun, Fingerprint observed) {
+        return explainedFacts(plan, begun)
                 .flatMap(fact -> switch (fact) {
                     case Fact.Member(var id) -> Stream.of(id.hex());
-                    case Fact.MemberAt(var url) -> at(url, look).stream();
+                    case Fact.MemberAt(var url) -> memberIdsAt(url, observed).stream();
                     case Fact.Host _, Fact.Exit _, Fact.Promotion _, Fact.Alarms _, Fact.Identity _ ->
                         Stream.<String>empty();
                 })
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static Stream<Effects> effects(Plan plan, int begun) {
+    private static Stream<Effects> effectsSoFar(Plan plan, int begun) {
         return plan.steps().stream().limit(begun).map(Step::effects);
     }
 
-    private static Stream<Fact> explained(Plan plan, int begun) {
-        return effects(plan, begun).flatMap(effects -> effects.explains().stream());
+    private static Stream<Fact> explainedFacts(Plan plan, int begun) {
+        return effectsSoFar(plan, begun).flatMap(effects -> effects.explains().stream());
     }
 
     /// Returns the hex ids of the members at a peer URL.
-    private static Set<String> at(Url url, Fingerprint look) {
-        return look.facts().keySet().stream()
+    private static Set<String> memberIdsAt(Url url, Fingerprint observed) {
+        return observed.facts().keySet().stream()
                 .filter(key -> key.startsWith("member/"))
                 .map(key -> key.substring("member/".length()))
-                .filter(id -> look.member(id).filter(member -> member.isAt(url)).isPresent())
+                .filter(id ->
+                        observed.member(id).filter(member -> member.isAt(url)).isPresent())
                 .collect(Collectors.toSet());
     }
 
     /// Returns the hosts of the members removed so far. etcd exits there on its own, before a step stops its unit.
-    private static Set<String> leaving(Plan plan, int begun) {
-        var gone = explained(plan, begun)
+    private static Set<String> removedMemberHosts(Plan plan, int begun) {
+        var gone = explainedFacts(plan, begun)
                 .flatMap(fact -> fact instanceof Fact.Exit(var id) ? Stream.of(id) : Stream.empty())
                 .collect(Collectors.toSet());
         return plan.start().seats().stream()
@@ -323,8 +326,8 @@ public final class Drift {
     }
 
     /// Returns the hosts touched so far.
-    private static Set<String> addresses(Plan plan, int begun) {
-        return explained(plan, begun)
+    private static Set<String> touchedHosts(Plan plan, int begun) {
+        return explainedFacts(plan, begun)
                 .flatMap(fact -> fact instanceof Fact.Host(var host) ? Stream.of(host.value()) : Stream.empty())
                 .collect(Collectors.toSet());
     }

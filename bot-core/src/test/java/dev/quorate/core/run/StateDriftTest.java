@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a step of ours explains, and what stops a run. `begun` is the last step that may have acted: 2 fences
 /// the host, 3 removes its member, 5 adds a learner there.
-class DriftTest {
+class StateDriftTest {
     private static Arguments row(String name, int begun, Consumer<Scene> bend) {
         return Arguments.of(name, begun, bend);
     }
@@ -41,7 +41,7 @@ class DriftTest {
     }
 
     private static List<Fingerprint.Difference> unexplained(int begun, Consumer<Scene> bend) {
-        return Drift.unexplained(
+        return StateDrift.findUnexplained(
                 Plans.replace(),
                 begun,
                 Plans.scene().state().fingerprint(),
@@ -102,7 +102,7 @@ class DriftTest {
         var removed = scene(scene -> scene.gone(2)).state().fingerprint();
         var fallenBack = Plans.scene().state().fingerprint();
 
-        assertThat(Drift.unexplained(Plans.replace(), 4, removed, fallenBack))
+        assertThat(StateDrift.findUnexplained(Plans.replace(), 4, removed, fallenBack))
                 .extracting(Fingerprint.Difference::key)
                 .containsExactly("member/" + Scene.id(2));
     }
@@ -123,11 +123,11 @@ class DriftTest {
                 plan.remarks(),
                 List.of(plan.step(3)));
         var baseline = Scene.of(3).state().fingerprint();
-        assertThat(Drift.unexplained(removal, 1, baseline, gone(2))).isEmpty();
-        assertThat(Drift.unexplained(removal, 1, baseline, gone(3)))
+        assertThat(StateDrift.findUnexplained(removal, 1, baseline, gone(2))).isEmpty();
+        assertThat(StateDrift.findUnexplained(removal, 1, baseline, gone(3)))
                 .extracting(Fingerprint.Difference::key)
                 .contains("run/10.0.1.3");
-        assertThat(Drift.unexplained(removal, 0, baseline, gone(2)))
+        assertThat(StateDrift.findUnexplained(removal, 0, baseline, gone(2)))
                 .extracting(Fingerprint.Difference::key)
                 .contains("run/10.0.1.2");
     }
@@ -152,13 +152,13 @@ class DriftTest {
                 .alarm(Scene.id(1), Alarm.Kind.NOSPACE)
                 .state()
                 .fingerprint();
-        var accepted = Drift.accepted(plan, 3, baseline, proof);
+        var accepted = StateDrift.nextBaseline(plan, 3, baseline, proof);
         assertThat(accepted.facts()).doesNotContainKey("member/" + Scene.id(2));
-        assertThat(Drift.unexplained(plan, 3, accepted, proof))
+        assertThat(StateDrift.findUnexplained(plan, 3, accepted, proof))
                 .as("the reboot, the death and the alarm, but not the removal")
                 .extracting(Fingerprint.Difference::kind)
                 .containsExactly("alarm", "boot", "health", "version");
-        assertThat(Drift.accepted(
+        assertThat(StateDrift.nextBaseline(
                         plan, 3, baseline, Plans.scene().gone(2).state().fingerprint()))
                 .isEqualTo(Plans.scene().gone(2).state().fingerprint());
     }
@@ -177,10 +177,13 @@ class DriftTest {
         var before = Scene.of(3).learner(4).state();
         var plan = Plans.of(Plans.ask("alice", Optional.empty()), before, List.of(promotion));
         var after = Scene.of(3).with(4, "node4", false).state().fingerprint();
-        assertThat(Drift.unexplained(plan, 1, before.fingerprint(), after)).isEmpty();
-        assertThat(Drift.unexplained(plan, 0, before.fingerprint(), after)).isNotEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 1, before.fingerprint(), after))
+                .isEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 0, before.fingerprint(), after))
+                .isNotEmpty();
         var gone = Scene.of(3).gone(4).state().fingerprint();
-        assertThat(Drift.unexplained(plan, 1, before.fingerprint(), gone)).isNotEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 1, before.fingerprint(), gone))
+                .isNotEmpty();
     }
 
     @Test
@@ -188,14 +191,14 @@ class DriftTest {
         var better = Scene.of(3).state().fingerprint();
         var worse = Scene.of(3).silent(3).state().fingerprint();
         var plan = Plans.of(Plans.replace().ask(), Scene.of(3).state(), Plans.steps());
-        assertThat(Drift.unexplained(plan, 0, better, worse))
+        assertThat(StateDrift.findUnexplained(plan, 0, better, worse))
                 .extracting(Fingerprint.Difference::kind)
                 .contains("health");
-        assertThat(Drift.unexplained(plan, 0, worse, better)).isEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 0, worse, better)).isEmpty();
     }
 
     private static boolean hinders(Consumer<Scene> bend) {
-        return !Drift.blockingUndo(
+        return !StateDrift.findBlockingUndo(
                         Plans.replace(),
                         6,
                         Plans.scene().state().fingerprint(),
@@ -225,7 +228,7 @@ class DriftTest {
         var before = Plans.scene().state().fingerprint();
         var facts = new TreeMap<>(before.facts());
         facts.put("cluster", "another");
-        assertThat(Drift.blockingUndo(Plans.replace(), 6, before, new Fingerprint(facts)))
+        assertThat(StateDrift.findBlockingUndo(Plans.replace(), 6, before, new Fingerprint(facts)))
                 .extracting(Fingerprint.Difference::key)
                 .containsExactly("cluster");
     }
@@ -234,7 +237,7 @@ class DriftTest {
     @Test
     void a_host_that_can_be_looked_at_again_hinders_nobody() {
         var blind = scene(scene -> scene.host(2, host -> host.isUnreached(UNREACHABLE, "no route", "Wait.")));
-        assertThat(Drift.blockingUndo(
+        assertThat(StateDrift.findBlockingUndo(
                         Plans.replace(),
                         6,
                         blind.state().fingerprint(),
@@ -247,11 +250,11 @@ class DriftTest {
         var rebooted = scene(scene -> scene.host(2, host -> host.bootId = "other"))
                 .state()
                 .fingerprint();
-        assertThat(Drift.of(SampleRuns.progress("permitted did:1 did:2"), rebooted))
+        assertThat(StateDrift.findBlocking(SampleRuns.progress("permitted did:1 did:2"), rebooted))
                 .isEmpty();
-        assertThat(Drift.of(SampleRuns.progress("permitted did:1 did:2 stop stopped abort"), rebooted))
+        assertThat(StateDrift.findBlocking(SampleRuns.progress("permitted did:1 did:2 stop stopped abort"), rebooted))
                 .isEmpty();
-        assertThat(Drift.of(
+        assertThat(StateDrift.findBlocking(
                         SampleRuns.progress("permitted did:1 did:2 stop stopped abort"),
                         scene(scene -> scene.gone(3)).state().fingerprint()))
                 .isNotEmpty();
@@ -336,7 +339,7 @@ class DriftTest {
     }
 
     private static List<String> kinds(Plan plan, Fingerprint was, Fingerprint is) {
-        return Drift.unexplained(plan, 1, was, is).stream()
+        return StateDrift.findUnexplained(plan, 1, was, is).stream()
                 .map(Fingerprint.Difference::kind)
                 .toList();
     }
@@ -354,14 +357,15 @@ class DriftTest {
                 Scene.of(3).host(3, host -> host.bootId = "other").state().fingerprint();
         var start = one(new Action.Start(Scene.address(2), "etcd2.service", Scene.peer(2)), Scene.of(3));
         assertThat(lost.facts()).containsEntry("cluster", Fingerprint.NO_QUORUM);
-        assertThat(Drift.unexplained(start, 1, lost, back)).isEmpty();
-        assertThat(Drift.unexplained(start, 0, lost, back)).isNotEmpty();
-        assertThat(Drift.unexplained(start, 1, lost, rebooted))
+        assertThat(StateDrift.findUnexplained(start, 1, lost, back)).isEmpty();
+        assertThat(StateDrift.findUnexplained(start, 0, lost, back)).isNotEmpty();
+        assertThat(StateDrift.findUnexplained(start, 1, lost, rebooted))
                 .extracting(Fingerprint.Difference::key)
                 .containsExactly("boot/10.0.1.3");
         var look = one(new Action.Fence(Scene.address(2), "etcd2.service"), Scene.of(3));
-        assertThat(Drift.unexplained(look, 1, lost, back)).isNotEmpty();
-        assertThat(Drift.unexplained(start, 1, back, Scene.of(3).gone(3).state().fingerprint()))
+        assertThat(StateDrift.findUnexplained(look, 1, lost, back)).isNotEmpty();
+        assertThat(StateDrift.findUnexplained(
+                        start, 1, back, Scene.of(3).gone(3).state().fingerprint()))
                 .isNotEmpty();
     }
 
@@ -388,9 +392,12 @@ class DriftTest {
                 .reading(1, new EndpointView.NotCurrent("no quorum"))
                 .state()
                 .fingerprint();
-        assertThat(Drift.unexplained(adding(Risk.DISASTER), 1, alone, stalled)).isEmpty();
-        assertThat(Drift.unexplained(adding(Risk.DISASTER), 0, alone, stalled)).isNotEmpty();
-        assertThat(Drift.unexplained(adding(Risk.CHANGING), 1, alone, stalled)).isNotEmpty();
+        assertThat(StateDrift.findUnexplained(adding(Risk.DISASTER), 1, alone, stalled))
+                .isEmpty();
+        assertThat(StateDrift.findUnexplained(adding(Risk.DISASTER), 0, alone, stalled))
+                .isNotEmpty();
+        assertThat(StateDrift.findUnexplained(adding(Risk.CHANGING), 1, alone, stalled))
+                .isNotEmpty();
     }
 
     @Test
@@ -409,8 +416,8 @@ class DriftTest {
                         60)));
         var before = Scene.of(3).state().fingerprint();
         var after = Scene.of(3).silent(1).leads(2).state().fingerprint();
-        assertThat(Drift.unexplained(plan, 1, before, after)).isEmpty();
-        assertThat(Drift.unexplained(plan, 0, before, after)).isNotEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 1, before, after)).isEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 0, before, after)).isNotEmpty();
     }
 
     /// The backup is made on a survivor's host, so the plan causes no other change there.
@@ -430,7 +437,7 @@ class DriftTest {
                         60)));
         var before = Scene.of(3).state().fingerprint();
         var masked = Scene.of(3).host(3, SceneHost::fenced).state().fingerprint();
-        assertThat(Drift.unexplained(plan, 1, before, before)).isEmpty();
-        assertThat(Drift.unexplained(plan, 1, before, masked)).isNotEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 1, before, before)).isEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 1, before, masked)).isNotEmpty();
     }
 }

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /// - `last`: the latest status sentence; `choices`: the commands that a person may give
 /// - `quorum`: as seen by the last verification, or by the plan before the first one
 /// - `permitted`: when the last vote came in; Instant.EPOCH until then
-public record Progress(
+public record RunProgress(
         RunId run,
         Request request,
         Digest digest,
@@ -44,7 +44,7 @@ public record Progress(
         List<Vote> votes,
         PlanSupporters support,
         Mark mark,
-        Phase phase,
+        StepPhase phase,
         int verified,
         int begun,
         Fingerprint baseline,
@@ -59,7 +59,7 @@ public record Progress(
         long sequence,
         Quorum quorum) {
     /// What is known of the step at the mark.
-    public enum Phase {
+    public enum StepPhase {
         UNTOUCHED,
         INTENDED,
         ACTED,
@@ -76,7 +76,7 @@ public record Progress(
         }
     }
 
-    public Progress {
+    public RunProgress {
         mirrors = List.copyOf(mirrors);
         votes = List.copyOf(votes);
         left = List.copyOf(left);
@@ -84,20 +84,20 @@ public record Progress(
     }
 
     /// Folds the entries of a run. The first entry must be its proposal.
-    public static Progress of(List<Entry> entries) {
+    public static RunProgress of(List<RunEntry> entries) {
         if (entries.isEmpty() || !(entries.getFirst().event() instanceof RunEvent.Proposed proposed)) {
             throw new IllegalArgumentException("a run begins with its proposal");
         }
-        var fold = new Fold(entries.getFirst(), proposed);
-        entries.subList(1, entries.size()).forEach(fold::apply);
-        return fold.frozen();
+        var progressBuilder = new RunProgressBuilder(entries.getFirst(), proposed);
+        entries.subList(1, entries.size()).forEach(progressBuilder::apply);
+        return progressBuilder.build();
     }
 
     /// Returns the progress after one more event.
-    public Progress with(Entry entry) {
-        var fold = new Fold(this);
-        fold.apply(entry);
-        return fold.frozen();
+    public RunProgress withEntry(RunEntry entry) {
+        var progressBuilder = new RunProgressBuilder(this);
+        progressBuilder.apply(entry);
+        return progressBuilder.build();
     }
 
     /// Returns all places where the run is shown, beginning with the one where it was asked for.
@@ -116,7 +116,7 @@ public record Progress(
     }
 
     /// Returns the account ids of the asker and the approvers in this chat.
-    public List<String> peopleIn(String chat) {
+    public List<String> accountsIn(String chat) {
         return Stream.concat(
                         request.origin().accounts().stream(),
                         Vote.approvals(votes).stream().map(Vote::account))
@@ -127,34 +127,34 @@ public record Progress(
     }
 
     /// Returns the state as people read it.
-    public String word() {
+    public String stateLabel() {
         return state.labelFor(mark, votes);
     }
 
-    public String lastInOneLine() {
+    public String statusInOneLine() {
         return last.replace('\n', ' ');
     }
 
-    public int steps() {
+    public int stepCount() {
         return request.plan().steps().size();
     }
 
     /// How many steps, from the first on, are verified and not undone.
-    public int standing() {
-        return mark.isBack() ? Math.min(verified, mark.step()) : verified;
+    public int stepsInEffect() {
+        return mark.isUndo() ? Math.min(verified, mark.step()) : verified;
     }
 
     /// Returns the step with which an abort begins. A step that failed or was not done may still be half done, such
     /// as a unit that was masked but could not be stopped. If it has an undo, that first checks whether there is
     /// anything to undo.
-    public int backFrom() {
-        return mark.isBack() || phase.mayHaveActed() || isHalfDone() || isBeyondTakingBack() || followsLoneStart()
+    public int firstStepToUndo() {
+        return mark.isUndo() || phase.mayHaveActed() || isHalfDone() || isPastRollback() || followsLoneStart()
                 ? mark.step()
                 : mark.step() - 1;
     }
 
     /// Whether the rollback ends at this step, so that it and all before it stay.
-    public boolean stays(int step) {
+    public boolean isRollbackLimit(int step) {
         return request.plan().step(step).pointOfNoReturn() || (verified >= step && isKeptLoneStart(step));
     }
 
@@ -170,7 +170,7 @@ public record Progress(
 
     /// Whether all changes are done and verified, and only the data comparison is left. Removing the member that
     /// joined would not repair another member's data.
-    private boolean isBeyondTakingBack() {
+    private boolean isPastRollback() {
         return request.plan().isPastRepair(mark.step());
     }
 
@@ -180,12 +180,12 @@ public record Progress(
 
     /// Returns the hosts on which a verified step has started etcd, each with that step. A host whose start or stop
     /// is under way is left out. The undo of a restore stops every member, so it has none.
-    public SortedMap<Address, Integer> started() {
+    public SortedMap<Address, Integer> startedHosts() {
         var started = new TreeMap<Address, Integer>();
-        if (mark.isBack() && request.plan().makesItAnew()) {
+        if (mark.isUndo() && request.plan().makesItAnew()) {
             return started;
         }
-        for (var number = 1; number <= Math.min(mark.step(), steps()); number++) {
+        for (var number = 1; number <= Math.min(mark.step(), stepCount()); number++) {
             var effects = request.plan().step(number).effects();
             if (effects.runsUnit() && number < mark.step() && number <= verified) {
                 started.put(effects.host().orElseThrow(), number);
@@ -197,25 +197,25 @@ public record Progress(
     }
 
     /// Whether anything was changed, or may have been.
-    public boolean touched() {
-        return touches(request.plan(), begun);
+    public boolean hasChangedAnything() {
+        return changesAnything(request.plan(), begun);
     }
 
     /// Whether the first `steps` steps change anything.
-    static boolean touches(Plan plan, int steps) {
+    static boolean changesAnything(Plan plan, int steps) {
         return plan.steps().subList(0, Math.min(steps, plan.steps().size())).stream()
                 .anyMatch(step -> step.changes() && step.risk() != Risk.READ_ONLY);
     }
 
     /// Whether this step is the first one that changes something.
-    public boolean changesFirst(Mark step) {
-        return !touched() && touches(request.plan(), step.step());
+    public boolean isFirstChange(Mark step) {
+        return !hasChangedAnything() && changesAnything(request.plan(), step.step());
     }
 
     /// Returns the points of no return that were or may have been passed, in order.
-    public List<Integer> pointsPassed() {
-        var last = mark.isBack() || !phase.mayHaveActed() ? verified : Math.max(verified, mark.step());
-        return IntStream.rangeClosed(1, Math.min(last, steps()))
+    public List<Integer> passedPointsOfNoReturn() {
+        var last = mark.isUndo() || !phase.mayHaveActed() ? verified : Math.max(verified, mark.step());
+        return IntStream.rangeClosed(1, Math.min(last, stepCount()))
                 .filter(number -> request.plan().step(number).pointOfNoReturn())
                 .boxed()
                 .toList();

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 
 /// Finds what a run has seen before and misses now. It may come back by itself: a host that reboots, a member that is
 /// slow or hidden from the bot, the quorum during an election.
-public final class Absence {
+public final class AbsenceFinder {
     public static final String QUORUM = "the quorum";
 
-    private Absence() {}
+    private AbsenceFinder() {}
 
     /// Returns the names of what is missing: hosts, or `the quorum`.
-    public static List<String> in(Progress run, ClusterState seen) {
+    public static List<String> findMissing(RunProgress run, ClusterState seen) {
         var before = run.baseline().facts();
         var hosts = seen.hosts().stream()
                 .filter(host -> host.seen().isEmpty())
@@ -33,23 +33,23 @@ public final class Absence {
     }
 
     /// The baseline alone does not tell, because it takes in whatever happens to the members that the run has started.
-    private static boolean wasHealthy(Progress run, Member member) {
+    private static boolean wasHealthy(RunProgress run, Member member) {
         return "healthy".equals(run.baseline().facts().get("health/" + member.id()))
-                || proven(run)
+                || verifiedSteps(run)
                         .flatMap(step -> step.action().effects().starts().stream())
                         .anyMatch(start -> member.hasPeerUrl(start.peerUrl()));
     }
 
     /// A saved snapshot does not show that there is a quorum: the plan may have stopped the cluster since.
-    private static boolean hadQuorum(Progress run) {
+    private static boolean hadQuorum(RunProgress run) {
         return !Fingerprint.NO_QUORUM.equals(run.baseline().facts().get("cluster"))
-                || proven(run)
+                || verifiedSteps(run)
                         .map(Step::after)
                         .anyMatch(check ->
                                 check instanceof ClusterCheck && !(check instanceof ClusterCheck.SnapshotSince));
     }
 
-    private static Stream<Step> proven(Progress run) {
+    private static Stream<Step> verifiedSteps(RunProgress run) {
         return run.plan().steps().stream().limit(run.verified());
     }
 }

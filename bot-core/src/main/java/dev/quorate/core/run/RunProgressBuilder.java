@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /// The mutable accumulator that folds a run's events into a Progress.
-final class Fold {
+final class RunProgressBuilder {
     private final RunId run;
     private final Request request;
     private final Digest digest;
@@ -24,7 +24,7 @@ final class Fold {
     private PlanSupporters support;
     private RunState state = RunState.WAITING;
     private Mark mark = Mark.forward(1);
-    private Progress.Phase phase = Progress.Phase.UNTOUCHED;
+    private RunProgress.StepPhase phase = RunProgress.StepPhase.UNTOUCHED;
     private int verified;
     private int begun;
     private Fingerprint baseline;
@@ -39,7 +39,7 @@ final class Fold {
     private long sequence;
     private Quorum quorum;
 
-    Fold(Entry first, RunEvent.Proposed proposed) {
+    RunProgressBuilder(RunEntry first, RunEvent.Proposed proposed) {
         run = first.run();
         request = proposed.request();
         digest = request.plan().digest();
@@ -52,7 +52,7 @@ final class Fold {
         quorum = request.plan().start().quorum();
     }
 
-    Fold(Progress from) {
+    RunProgressBuilder(RunProgress from) {
         run = from.run();
         request = from.request();
         digest = from.digest();
@@ -78,7 +78,7 @@ final class Fold {
         quorum = from.quorum();
     }
 
-    void apply(Entry entry) {
+    void apply(RunEntry entry) {
         if (entry.sequence() != sequence + 1) {
             throw new IllegalArgumentException(
                     "event " + entry.sequence() + " of " + run + " does not follow " + sequence);
@@ -99,36 +99,36 @@ final class Fold {
             }
             case RunEvent.VoteRefused _, RunEvent.Heard _, RunEvent.Spilled _, RunEvent.Repeated _ -> {}
             case RunEvent.Permitted _ -> {
-                goOn();
+                resumeRunning();
                 permitted = entry.at();
             }
             case RunEvent.Intended(var at) -> {
-                to(at, Progress.Phase.INTENDED);
+                moveTo(at, RunProgress.StepPhase.INTENDED);
                 begun = Math.max(begun, at.step());
             }
-            case RunEvent.Acted(var at, _) -> to(at, Progress.Phase.ACTED);
+            case RunEvent.Acted(var at, _) -> moveTo(at, RunProgress.StepPhase.ACTED);
             case RunEvent.Advanced(_, var how) -> last = how;
-            case RunEvent.Unknown(var at, var why) -> failAt(at, Progress.Phase.UNKNOWN, why);
+            case RunEvent.Unknown(var at, var why) -> failAt(at, RunProgress.StepPhase.UNKNOWN, why);
             case RunEvent.NotDone(var at, var proof) -> {
-                failAt(at, Progress.Phase.UNTOUCHED, proof);
+                failAt(at, RunProgress.StepPhase.UNTOUCHED, proof);
                 misses++;
             }
             case RunEvent.Deferred(var at, var why, _) -> {
-                failAt(at, Progress.Phase.UNTOUCHED, why);
+                failAt(at, RunProgress.StepPhase.UNTOUCHED, why);
                 deferrals++;
             }
-            case RunEvent.Verified event -> proven(event);
+            case RunEvent.Verified event -> applyVerified(event);
             case RunEvent.Failed(var at, var why, var acted) ->
-                failAt(at, acted ? Progress.Phase.ACTED_IN_VAIN : Progress.Phase.FAILED, why);
+                failAt(at, acted ? RunProgress.StepPhase.ACTED_IN_VAIN : RunProgress.StepPhase.FAILED, why);
             case RunEvent.Diagnosed _ -> {}
-            case RunEvent.Rebooted(_, var host, var boot) -> rebooted(host, boot);
-            case RunEvent.NeedsPerson(var why, var offered) -> wait(RunState.NEEDS_PERSON, why, offered);
+            case RunEvent.Rebooted(_, var host, var boot) -> applyReboot(host, boot);
+            case RunEvent.NeedsPerson(var why, var offered) -> haltIn(RunState.NEEDS_PERSON, why, offered);
             case RunEvent.StopAsked(var person, var account) -> {
                 stopAsked = true;
                 support = account.isEmpty() || isTouched() ? support : support.withoutPerson(person);
             }
-            case RunEvent.Stopped(var left) -> wait(RunState.STOPPED, left, List.of("resume", "abort"));
-            case RunEvent.Skipped _ -> leave();
+            case RunEvent.Stopped(var left) -> haltIn(RunState.STOPPED, left, List.of("resume", "abort"));
+            case RunEvent.Skipped _ -> skipUndo();
             case RunEvent.Parked(var left) -> {
                 state = RunState.PAUSED;
                 last = left;
@@ -136,21 +136,21 @@ final class Fold {
             case RunEvent.Recovered _ -> state = state == RunState.PAUSED ? RunState.RUNNING : state;
             case RunEvent.Resumed(var person, var account) -> {
                 if (mayContinue(person, account)) {
-                    goOn();
+                    resumeRunning();
                 }
             }
             case RunEvent.RetryAsked(var person, var account) -> {
                 if (mayContinue(person, account)) {
-                    again();
+                    retryStep();
                 }
             }
-            case RunEvent.AbortAsked _ -> turn();
-            case RunEvent.Closed(var end, var summary) -> wait(end, summary, List.of());
+            case RunEvent.AbortAsked _ -> beginRollback();
+            case RunEvent.Closed(var end, var summary) -> haltIn(end, summary, List.of());
         }
     }
 
     private boolean isTouched() {
-        return Progress.touches(request.plan(), begun);
+        return RunProgress.changesAnything(request.plan(), begun);
     }
 
     /// Before the first change, continuing takes as many people as the approval did, and someone other than the asker
@@ -164,23 +164,23 @@ final class Fold {
                 && ApprovalEligibility.hasEnoughPeople(request, support.people().keySet());
     }
 
-    private void to(Mark at, Progress.Phase now) {
+    private void moveTo(Mark at, RunProgress.StepPhase now) {
         mark = at;
         phase = now;
     }
 
-    private void failAt(Mark at, Progress.Phase now, String why) {
-        to(at, now);
+    private void failAt(Mark at, RunProgress.StepPhase now, String why) {
+        moveTo(at, now);
         last = why;
     }
 
-    private void proven(RunEvent.Verified event) {
+    private void applyVerified(RunEvent.Verified event) {
         var at = event.mark();
-        if (!at.isBack()) {
+        if (!at.isUndo()) {
             verified = at.step();
         }
-        to(at.isBack() ? Mark.back(at.step() - 1) : Mark.forward(at.step() + 1), Progress.Phase.UNTOUCHED);
-        baseline = Drift.accepted(request.plan(), begun, baseline, event.seen());
+        moveTo(at.isUndo() ? Mark.back(at.step() - 1) : Mark.forward(at.step() + 1), RunProgress.StepPhase.UNTOUCHED);
+        baseline = StateDrift.nextBaseline(request.plan(), begun, baseline, event.seen());
         deferrals = 0;
         misses = 0;
         last = event.proof();
@@ -188,12 +188,12 @@ final class Fold {
     }
 
     /// What the step under way did on that host may be gone, so its outcome is unknown again.
-    private void rebooted(Address host, String boot) {
+    private void applyReboot(Address host, String boot) {
         var facts = new TreeMap<>(baseline.facts());
         facts.put("boot/" + host, boot);
         baseline = new Fingerprint(facts);
         misses = 0;
-        if (phase == Progress.Phase.ACTED
+        if (phase == RunProgress.StepPhase.ACTED
                 && request.plan()
                         .step(mark.step())
                         .action()
@@ -201,12 +201,12 @@ final class Fold {
                         .host()
                         .filter(host::equals)
                         .isPresent()) {
-            phase = Progress.Phase.UNKNOWN;
+            phase = RunProgress.StepPhase.UNKNOWN;
             last = host + " rebooted";
         }
     }
 
-    private void wait(RunState now, String why, List<String> offered) {
+    private void haltIn(RunState now, String why, List<String> offered) {
         state = now;
         last = why;
         choices = offered;
@@ -214,7 +214,7 @@ final class Fold {
         support = support.withOnward(false);
     }
 
-    private void goOn() {
+    private void resumeRunning() {
         state = RunState.RUNNING;
         support = support.withOnward(true);
         choices = List.of();
@@ -225,38 +225,38 @@ final class Fold {
 
     /// Retries a step: a failed one starts over, a successful action is only verified again, and an unknown outcome is
     /// resolved first.
-    private void again() {
-        goOn();
+    private void retryStep() {
+        resumeRunning();
         phase = switch (phase) {
-            case FAILED, UNTOUCHED, GIVEN_UP -> Progress.Phase.UNTOUCHED;
-            case ACTED, ACTED_IN_VAIN -> Progress.Phase.ACTED;
-            case INTENDED, UNKNOWN -> Progress.Phase.UNKNOWN;
+            case FAILED, UNTOUCHED, GIVEN_UP -> RunProgress.StepPhase.UNTOUCHED;
+            case ACTED, ACTED_IN_VAIN -> RunProgress.StepPhase.ACTED;
+            case INTENDED, UNKNOWN -> RunProgress.StepPhase.UNKNOWN;
         };
     }
 
     /// Starts to undo steps, beginning with the one that may have had an effect. A second abort skips what
     /// cannot be undone, so that a host that is gone cannot block the cluster.
-    private void turn() {
-        if (mark.isBack() && state == RunState.NEEDS_PERSON) {
-            leave();
+    private void beginRollback() {
+        if (mark.isUndo() && state == RunState.NEEDS_PERSON) {
+            skipUndo();
         } else {
-            to(Mark.back(frozen().backFrom()), Progress.Phase.UNTOUCHED);
+            moveTo(Mark.back(build().firstStepToUndo()), RunProgress.StepPhase.UNTOUCHED);
         }
-        goOn();
+        resumeRunning();
     }
 
     /// Skips the undo of the failed step, or of all remaining steps if the obstacle blocks each of them.
-    private void leave() {
-        if (phase == Progress.Phase.UNTOUCHED || phase == Progress.Phase.GIVEN_UP) {
-            phase = Progress.Phase.GIVEN_UP;
+    private void skipUndo() {
+        if (phase == RunProgress.StepPhase.UNTOUCHED || phase == RunProgress.StepPhase.GIVEN_UP) {
+            phase = RunProgress.StepPhase.GIVEN_UP;
         } else {
             left.add(mark.step());
-            to(Mark.back(mark.step() - 1), Progress.Phase.UNTOUCHED);
+            moveTo(Mark.back(mark.step() - 1), RunProgress.StepPhase.UNTOUCHED);
         }
     }
 
-    Progress frozen() {
-        return new Progress(
+    RunProgress build() {
+        return new RunProgress(
                 run, request, digest, place, mirrors, state, votes, support, mark, phase, verified, begun, baseline,
                 deferrals, misses, stopAsked, left, choices, last, permitted, updated, sequence, quorum);
     }
