@@ -1,7 +1,7 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.core.settings.SettingNames;
-import dev.quorate.core.settings.StartArguments;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public record EtcdCommand(String program, List<String> words, NavigableMap<Strin
 
     /// The names of the flags among these words, without dashes.
     public static List<String> flags(List<String> words) {
-        return StartArguments.listFlags(words);
+        return ExecStartArguments.listFlags(words);
     }
 
     /// The names of the flags that the unit gives to etcd, or to whatever passes them on.

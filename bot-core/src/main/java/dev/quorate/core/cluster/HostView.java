@@ -1,9 +1,9 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.core.settings.GoIntegers;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingSource;
-import dev.quorate.core.settings.StartArguments;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -365,7 +365,7 @@ public sealed interface HostView {
             var flag = SettingNames.toFlag(variable);
             return configFile.isPresent()
                     ? Optional.ofNullable(configFile.get().settings().get(flag))
-                    : StartArguments.ofFlag(startWords(), "--" + flag)
+                    : ExecStartArguments.findFlagValue(startWords(), "--" + flag)
                             .or(() -> Optional.ofNullable(startEnvironment().get(variable)));
         }
 
@@ -385,7 +385,8 @@ public sealed interface HostView {
         }
 
         List<String> startWords() {
-            return StartArguments.expanded(container.map(Container::command).orElse(arguments), startEnvironment());
+            return ExecStartArguments.expandVariables(
+                    container.map(Container::command).orElse(arguments), startEnvironment());
         }
 
         /// A setting that is a path, as the host sees it.
@@ -439,21 +440,21 @@ public sealed interface HostView {
         /// Returns the program that the unit starts, or the file that its shell runs: `sh /opt/run-etcd`.
         public String script() {
             return arguments.stream()
-                    .filter(word -> !StartArguments.isShell(word) && !word.startsWith("-"))
+                    .filter(word -> !ExecStartArguments.isShell(word) && !word.startsWith("-"))
                     .findFirst()
                     .orElse("");
         }
 
         /// Returns the text that ExecStart passes to a shell: `sh -c "exec etcd --name=node1"`.
         public Optional<String> shellText() {
-            var at = StartArguments.shellText(arguments);
+            var at = ExecStartArguments.indexOfShellText(arguments);
             return at < 0 ? Optional.empty() : Optional.of(arguments.get(at));
         }
 
         /// Expands these ExecStart arguments as a start would pass them to etcd. `$DAEMON_ARGS` may hold any flag, and
         /// so may the text of `sh -c`.
         public List<String> expanded(List<String> words) {
-            return StartArguments.expanded(words, environment);
+            return ExecStartArguments.expandVariables(words, environment);
         }
     }
 

@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.TlsFiles;
-import dev.quorate.core.settings.StartArguments;
+import dev.quorate.core.settings.ExecStartArguments;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -147,6 +147,6 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
 
     /// A wrapper may start etcd in a container of its own, where the paths mean other files.
     private boolean isWrapped() {
-        return unit.container().isEmpty() && unit.shellText().isEmpty() && !StartArguments.isEtcd(unit.script());
+        return unit.container().isEmpty() && unit.shellText().isEmpty() && !ExecStartArguments.isEtcd(unit.script());
     }
 }

@@ -71,7 +71,7 @@ public enum FlagKind {
     }
 
     /// Says for people what to write.
-    String expected() {
+    String describeExpected() {
         return expected;
     }
 

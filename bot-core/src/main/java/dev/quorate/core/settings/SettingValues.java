@@ -21,7 +21,7 @@ public final class SettingValues {
     public static Optional<String> findCorrection(String flag, String value) {
         var kind = FlagKind.of(flag).orElse(FlagKind.TEXT);
         if (!kind.accepts(value)) {
-            return Optional.of(kind.expected());
+            return Optional.of(kind.describeExpected());
         }
         if (flag.equals("auto-compaction-retention") && !isRetention(value)) {
             return Optional.of("a number, or a time in h, m or s, such as 24h");

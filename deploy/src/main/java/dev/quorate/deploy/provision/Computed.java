@@ -2,7 +2,7 @@ package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
-import dev.quorate.core.settings.StartArguments;
+import dev.quorate.core.settings.ExecStartArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +147,7 @@ record Computed(
 
         /// Takes etcd and its flags out of `sh -c "... etcd FLAGS"`.
         private List<String> withoutShell(List<String> arguments) {
-            if (StartArguments.shellText(arguments) < 0) {
+            if (ExecStartArguments.indexOfShellText(arguments) < 0) {
                 return arguments;
             }
             var inner = Words.ofCommand(arguments.get(2)).words().stream()

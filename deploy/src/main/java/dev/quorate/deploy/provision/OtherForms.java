@@ -2,7 +2,7 @@ package dev.quorate.deploy.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.cluster.ContainerRun;
-import dev.quorate.core.settings.StartArguments;
+import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.host.SettingsFile;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ record OtherForms(String label) {
                         .dropWhile(word -> word.matches("exec|\\w+=.*"))
                         .toList())
                 .filter(words -> !words.isEmpty()
-                        && (StartArguments.isEtcd(words.getFirst())
+                        && (ExecStartArguments.isEtcd(words.getFirst())
                                 || ContainerRun.of(words).isPresent()))
                 .findFirst()
                 .map(command -> read("script", variables, command));

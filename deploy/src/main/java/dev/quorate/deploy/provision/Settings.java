@@ -2,9 +2,9 @@ package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.core.settings.ParsedFlags;
 import dev.quorate.core.settings.SettingNames;
-import dev.quorate.core.settings.StartArguments;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +75,7 @@ record Settings(Optional<String> program, ParsedFlags flags, SortedMap<String, S
 
     /// Returns whether the flags are etcd's: the unit may start k3s, rkt or a script with flags of their own.
     boolean startsEtcd() {
-        return isWrapped() || program.filter(StartArguments::isEtcd).isPresent();
+        return isWrapped() || program.filter(ExecStartArguments::isEtcd).isPresent();
     }
 
     /// Returns whether the program is Container Linux's wrapper, whose unit sets ETCD_NAME=%m.

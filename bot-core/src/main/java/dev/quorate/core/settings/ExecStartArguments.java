@@ -8,34 +8,34 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads etcd's flags out of an ExecStart.
-public final class StartArguments {
+public final class ExecStartArguments {
     private static final Pattern BRACED = Pattern.compile("\\$\\{(\\w+)}");
     private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
 
     private static final Pattern SHELL = Pattern.compile("(?:.*/)?(?:ba|da)?sh");
 
-    private StartArguments() {}
+    private ExecStartArguments() {}
 
     /// Expands variables by the rules of systemd.service(5). `$NAME` as a separate word becomes the words of that
     /// variable, or none if it is unset. `${NAME}` becomes its value anywhere. The text after `sh -c` is split into
     /// words.
-    public static List<String> expanded(List<String> words, Map<String, String> environment) {
-        var text = shellText(words);
+    public static List<String> expandVariables(List<String> words, Map<String, String> environment) {
+        var text = indexOfShellText(words);
         if (text < 0 && words.stream().noneMatch(word -> word.contains("$"))) {
             return words;
         }
         return Stream.iterate(0, at -> at < words.size(), at -> at + 1)
                 .flatMap(at -> at == text
-                        ? unquoted(braced(words.get(at), environment))
+                        ? splitAndUnquote(expandBraces(words.get(at), environment))
                         : words.get(at).matches("\\$[^{$].*")
-                                ? unquoted(
+                                ? splitAndUnquote(
                                         environment.getOrDefault(words.get(at).substring(1), ""))
-                                : Stream.of(braced(words.get(at), environment)))
+                                : Stream.of(expandBraces(words.get(at), environment)))
                 .toList();
     }
 
     /// Returns the index of the command text after `sh -c`; -1 if there is none.
-    public static int shellText(List<String> words) {
+    public static int indexOfShellText(List<String> words) {
         return words.size() > 2 && isShell(words.getFirst()) && words.get(1).matches("-[a-z]*c") ? 2 : -1;
     }
 
@@ -43,21 +43,21 @@ public final class StartArguments {
         return word.endsWith("sh") && SHELL.matcher(word).matches();
     }
 
-    private static String braced(String word, Map<String, String> environment) {
+    private static String expandBraces(String word, Map<String, String> environment) {
         return BRACED.matcher(word)
                 .replaceAll(name -> Matcher.quoteReplacement(environment.getOrDefault(name.group(1), "")));
     }
 
-    private static Stream<String> unquoted(String value) {
+    private static Stream<String> splitAndUnquote(String value) {
         return WORD.matcher(value).results().map(word -> word.group().replaceAll("[\"']", ""));
     }
 
     /// The value of `--flag=value` or `--flag value`, with one dash or two; the last one wins, as in etcd.
     /// Empty for a switch that ends the line.
-    public static Optional<String> ofFlag(List<String> arguments, String flag) {
+    public static Optional<String> findFlagValue(List<String> arguments, String flag) {
         Optional<String> found = Optional.empty();
         for (var i = 0; i < arguments.size(); i++) {
-            var argument = dashed(arguments.get(i));
+            var argument = withTwoDashes(arguments.get(i));
             if (argument.startsWith(flag + "=")) {
                 found = Optional.of(argument.substring(flag.length() + 1));
             } else if (argument.equals(flag)) {
@@ -67,7 +67,7 @@ public final class StartArguments {
         return found;
     }
 
-    private static String dashed(String argument) {
+    private static String withTwoDashes(String argument) {
         return argument.startsWith("-") && !argument.startsWith("--") ? "-" + argument : argument;
     }
 
