@@ -24,7 +24,7 @@ import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.RunQueue;
-import dev.quorate.core.upgrade.Release;
+import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.core.watch.Watch;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ public record BotQuestionHandler(
 
     private void answerUpgrade(IncomingMessage incoming, ParsedCommand.BotQuestion question)
             throws InterruptedException {
-        var to = Release.of(question.word());
+        var to = TargetRelease.parse(question.word());
         if (to.isEmpty()) {
             var why = "`" + question.word() + "` is not a version of etcd.";
             notifier.refuseToAsker(

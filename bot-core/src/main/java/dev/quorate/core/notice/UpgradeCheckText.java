@@ -2,8 +2,8 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.upgrade.Answer;
-import dev.quorate.core.upgrade.Release;
+import dev.quorate.core.upgrade.TargetRelease;
+import dev.quorate.core.upgrade.UpgradeVerdict;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,18 +11,18 @@ import java.util.List;
 public final class UpgradeCheckText {
     private UpgradeCheckText() {}
 
-    public static String of(ClusterState seen, Release to, Answer answer) {
+    public static String of(ClusterState seen, TargetRelease to, UpgradeVerdict answer) {
         var lines = new ArrayList<String>();
         switch (answer) {
-            case Answer.No(var refusal) -> lines.add(refusal.text());
-            case Answer.Reached(var versions) ->
+            case UpgradeVerdict.Refused(var refusal) -> lines.add(refusal.text());
+            case UpgradeVerdict.AlreadyUpgraded(var versions) ->
                 lines.add(seen.name() + " runs " + versions + " already" + observedSuffix(seen));
-            case Answer.Ready(var found, var next, var unseen) -> {
+            case UpgradeVerdict.Ready(var found, var next, var unseen) -> {
                 lines.add(seen.name() + " is ready for etcd " + to + ": " + found + observedSuffix(seen));
                 next.forEach(sentence -> lines.add("  " + sentence));
                 lines.addAll(formatNotes(unseen));
             }
-            case Answer.NotYet(var steps, var unseen) -> {
+            case UpgradeVerdict.NotYet(var steps, var unseen) -> {
                 lines.add(seen.name() + " is not ready for etcd " + to + observedSuffix(seen)
                         + ". To do, in this order:");
                 for (var number = 1; number <= steps.size(); number++) {

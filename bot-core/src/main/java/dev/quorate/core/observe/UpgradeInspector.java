@@ -5,9 +5,9 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.port.EtcdReader;
-import dev.quorate.core.upgrade.Answer;
-import dev.quorate.core.upgrade.Release;
+import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.core.upgrade.UpgradeCheck;
+import dev.quorate.core.upgrade.UpgradeVerdict;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +25,8 @@ public record UpgradeInspector(EtcdReader etcd) {
     private static final long MUCH = 512L << 20;
 
     /// - `waitNotice`: receives a sentence for the user if the answer will take a while
-    public Answer checkUpgrade(ClusterState seen, Release to, Consumer<String> waitNotice) {
-        var read = UpgradeCheck.toRead(seen, to).stream()
+    public UpgradeVerdict checkUpgrade(ClusterState seen, TargetRelease to, Consumer<String> waitNotice) {
+        var read = UpgradeCheck.membersToRead(seen, to).stream()
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
                 .toList();
         var bytes = read.stream().mapToLong(view -> view.status().dbBytes()).sum();
@@ -34,7 +34,7 @@ public record UpgradeInspector(EtcdReader etcd) {
             waitNotice.accept("I am reading the member lists from " + read.size() + " databases (" + (bytes >> 20)
                     + " MiB). That may take minutes.");
         }
-        return new UpgradeCheck(seen, to, readStoredMembers(read)).answer();
+        return new UpgradeCheck(seen, to, readStoredMembers(read)).judge();
     }
 
     static Duration readDeadline(EndpointView.Answered view) {

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// Checks whether this cluster will survive an upgrade.
 ///
 /// - `stored`: the member list in each member's database, for the databases that were read
-public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMembers> stored) {
+public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, StoredMembers> stored) {
     private static final String UNSURE = "I cannot say whether the upgrade to etcd ";
 
     public UpgradeCheck {
@@ -32,68 +32,70 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
     }
 
     /// Returns the members whose databases must be read: from 3.6 on, etcd relies on records that 3.5 only wrote.
-    public static List<Member> toRead(ClusterState seen, Release to) {
+    public static List<Member> membersToRead(ClusterState seen, TargetRelease to) {
         return seen.health() instanceof ClusterHealth.Clear now
-                        && refusal(now, to).isEmpty()
-                ? toRead(now, to)
+                        && findRefusal(now, to).isEmpty()
+                ? membersToRead(now, to)
                 : List.of();
     }
 
-    static List<Member> toRead(ClusterHealth.Clear now, Release to) {
+    static List<Member> membersToRead(ClusterHealth.Clear now, TargetRelease to) {
         return to.major() == 3 && to.minor() == 6
                 ? now.members().stream()
-                        .filter(member -> isOld(now, member, to))
+                        .filter(member -> needsUpgrade(now, member, to))
                         .toList()
                 : List.of();
     }
 
-    public Answer answer() {
+    public UpgradeVerdict judge() {
         return switch (seen.health()) {
             case ClusterHealth.Blind(var reasons) ->
-                no(
+                refuse(
                         "My view of the cluster contradicts itself or is blocked: " + String.join(" ", reasons),
                         "`health` shows what I see. Make the endpoints agree, then ask again.");
             case ClusterHealth.NoQuorum _ ->
-                no("No endpoint can read from a quorum.", "`health` says how to get it back. Then ask again.");
+                refuse("No endpoint can read from a quorum.", "`health` says how to get it back. Then ask again.");
             case ClusterHealth.Clear now ->
-                refusal(now, to).<Answer>map(Answer.No::new).orElseGet(() -> answer(now));
+                findRefusal(now, to)
+                        .<UpgradeVerdict>map(UpgradeVerdict.Refused::new)
+                        .orElseGet(() -> judge(now));
         };
     }
 
-    private Answer answer(ClusterHealth.Clear now) {
+    private UpgradeVerdict judge(ClusterHealth.Clear now) {
         if (!now.versions().isEmpty() && now.versions().stream().allMatch(to::isReachedBy)) {
-            return new Answer.Reached(versions(now));
+            return new UpgradeVerdict.AlreadyUpgraded(listVersions(now));
         }
-        var flags = new FlagCheck(seen, now, to);
+        var flags = new RemovedFlagCheck(seen, now, to);
         var steps = new ArrayList<String>();
-        steps.addAll(away(now));
-        steps.addAll(alarms(now));
-        steps.addAll(learners(now));
-        steps.addAll(flags.steps());
-        var tooOld = tooOld(now);
-        steps.addAll(newest(now, tooOld));
-        steps.addAll(new StoredCheck(now, to, stored).steps(tooOld));
+        steps.addAll(stepsForDownMembers(now));
+        steps.addAll(stepsForAlarms(now));
+        steps.addAll(stepsForLearners(now));
+        steps.addAll(flags.requiredSteps());
+        var tooOld = findTooOld(now);
+        steps.addAll(stepsForOldPatches(now, tooOld));
+        steps.addAll(new StoredMembersCheck(now, to, stored).requiredSteps(tooOld));
         if (!steps.isEmpty()) {
             steps.add("Ask `check upgrade " + to + "` again.");
         }
-        steps.addAll(badRelease());
-        return steps.isEmpty() ? ready(now, flags) : new Answer.NotYet(steps, flags.unseen());
+        steps.addAll(warnOfTargetBugs());
+        return steps.isEmpty() ? readyVerdict(now, flags) : new UpgradeVerdict.NotYet(steps, flags.describeUnchecked());
     }
 
-    private static Optional<Refusal> refusal(ClusterHealth.Clear now, Release to) {
+    private static Optional<Refusal> findRefusal(ClusterHealth.Clear now, TargetRelease to) {
         var runs = now.versions().stream().min(Version::compareTo);
         if (runs.isEmpty()) {
-            return Optional.of(refused(to, "No member is healthy.", "`health` says why. Then ask again."));
+            return Optional.of(newRefusal(to, "No member is healthy.", "`health` says why. Then ask again."));
         }
         var from = runs.get();
         if (from.generation() == Generation.V2) {
-            return Optional.of(refused(
+            return Optional.of(newRefusal(
                     to,
                     "It runs etcd " + from + ", and an upgrade does not migrate data written through the v2 API.",
                     "Follow etcd's own guide from 2.3 to 3.0, and ask again when every member runs 3.4 or newer."));
         }
         if (to.major() < from.major() || (to.major() == from.major() && to.minor() < from.minor())) {
-            return Optional.of(refused(
+            return Optional.of(newRefusal(
                     to,
                     "It runs etcd " + from + ", so that would be a downgrade.",
                     "etcd goes back by one minor version, from 3.6 on and with `etcdctl downgrade`; I do not"
@@ -101,21 +103,21 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         }
         if (to.major() == from.major() && to.minor() > from.minor() + 1) {
             return Optional.of(new Refusal(
-                    "etcd cannot go from " + VersionStep.line(from) + " to " + to.line() + " at once.",
+                    "etcd cannot go from " + VersionStep.line(from) + " to " + to.minorVersion() + " at once.",
                     "It is upgraded by one minor version at a time, on all members.",
-                    path(from, to)));
+                    describePath(from, to)));
         }
         var known =
                 Arrays.stream(DroppedFlags.values()).map(DroppedFlags::since).collect(Collectors.joining(", "));
-        return to.isLineOf(from) || DroppedFlags.by(to.major(), to.minor()).isPresent()
+        return to.hasSameMinor(from) || DroppedFlags.by(to.major(), to.minor()).isPresent()
                 ? Optional.empty()
-                : Optional.of(refused(
+                : Optional.of(newRefusal(
                         to,
-                        "I know what changes with " + known + ", and not with " + to.line() + ".",
-                        "Read etcd's upgrade guide for " + to.line() + " first."));
+                        "I know what changes with " + known + ", and not with " + to.minorVersion() + ".",
+                        "Read etcd's upgrade guide for " + to.minorVersion() + " first."));
     }
 
-    private static String path(Version from, Release to) {
+    private static String describePath(Version from, TargetRelease to) {
         var way = new ArrayList<String>();
         for (var minor = from.minor() + 1; minor <= to.minor(); minor++) {
             way.add("`check upgrade " + from.major() + "." + minor + "`");
@@ -124,16 +126,16 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 + String.join(", then ", way.subList(1, way.size())) + ".";
     }
 
-    private Answer no(String why, String instead) {
-        return new Answer.No(refused(to, why, instead));
+    private UpgradeVerdict refuse(String why, String instead) {
+        return new UpgradeVerdict.Refused(newRefusal(to, why, instead));
     }
 
-    private static Refusal refused(Release to, String why, String instead) {
+    private static Refusal newRefusal(TargetRelease to, String why, String instead) {
         return new Refusal(UNSURE + to + " will work.", why, instead);
     }
 
     /// An upgrade stops one member at a time, so no other may be down.
-    private static List<String> away(ClusterHealth.Clear now) {
+    private static List<String> stepsForDownMembers(ClusterHealth.Clear now) {
         return now.members().stream()
                 .filter(member -> !now.healthy(member))
                 .map(member ->
@@ -142,7 +144,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .toList();
     }
 
-    private static List<String> alarms(ClusterHealth.Clear now) {
+    private static List<String> stepsForAlarms(ClusterHealth.Clear now) {
         return now.alarms().stream()
                 .map(Alarm::kind)
                 .distinct()
@@ -154,7 +156,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .toList();
     }
 
-    private static List<String> learners(ClusterHealth.Clear now) {
+    private static List<String> stepsForLearners(ClusterHealth.Clear now) {
         return now.learners().stream()
                 .map(member -> "Promote or remove the learner " + member.where() + ": "
                         + BotCommand.promote(member.address()) + " or " + BotCommand.remove(member.id()) + ".")
@@ -162,36 +164,36 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
     }
 
     /// Returns the members that run a release from which this upgrade fails.
-    private List<Member> tooOld(ClusterHealth.Clear now) {
+    private List<Member> findTooOld(ClusterHealth.Clear now) {
         return now.members().stream()
-                .filter(member -> isOld(now, member, to))
-                .filter(member -> !rows(version(now, member)).isEmpty())
+                .filter(member -> needsUpgrade(now, member, to))
+                .filter(member -> !upgradeBugsOf(versionOf(now, member)).isEmpty())
                 .toList();
     }
 
-    private List<String> newest(ClusterHealth.Clear now, List<Member> tooOld) {
+    private List<String> stepsForOldPatches(ClusterHealth.Clear now, List<Member> tooOld) {
         if (tooOld.isEmpty()) {
             return List.of();
         }
         var oldest = tooOld.stream()
-                .map(member -> version(now, member))
+                .map(member -> versionOf(now, member))
                 .min(Version::compareTo)
                 .orElseThrow();
-        var rows = rows(oldest);
+        var rows = upgradeBugsOf(oldest);
         var whole = tooOld.size() == now.members().size()
                 && now.versions().stream().distinct().count() == 1;
-        return List.of("Install the newest " + VersionStep.line(oldest) + atLeast(rows, oldest) + " on "
+        return List.of("Install the newest " + VersionStep.line(oldest) + describeMinimum(rows, oldest) + " on "
                 + (whole
                         ? "every member (now " + oldest + ")"
                         : tooOld.stream()
-                                .map(member -> member.where() + " (now " + version(now, member) + ")")
+                                .map(member -> member.where() + " (now " + versionOf(now, member) + ")")
                                 .collect(Collectors.joining(", ")))
                 + ", one after the other and the leader last; go on to the next when `health` calls all healthy. "
-                + to.line() + " may not come up after " + oldest + " ("
+                + to.minorVersion() + " may not come up after " + oldest + " ("
                 + rows.stream().map(VersionEffect::source).collect(Collectors.joining(", ")) + ").");
     }
 
-    private static String atLeast(List<VersionEffect> rows, Version oldest) {
+    private static String describeMinimum(List<VersionEffect> rows, Version oldest) {
         return rows.stream()
                 .flatMap(row -> row.next(oldest).stream())
                 .max(Version::compareTo)
@@ -199,15 +201,15 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .orElse("");
     }
 
-    /// Returns the bugs that a newer patch cures. Writes through the v2 API are left to [FlagCheck].
-    private List<VersionEffect> rows(Version version) {
+    /// Returns the bugs that a newer patch cures. Writes through the v2 API are left to [RemovedFlagCheck].
+    private List<VersionEffect> upgradeBugsOf(Version version) {
         return VersionEffect.of(version, VersionEffect.Moment.UPGRADING).stream()
-                .filter(row -> !to.isLineOf(version) && row != VersionEffect.V2_WRITES_STOP_START)
+                .filter(row -> !to.hasSameMinor(version) && row != VersionEffect.V2_WRITES_STOP_START)
                 .toList();
     }
 
     /// Warns if the target release has known faults of its own.
-    private List<String> badRelease() {
+    private List<String> warnOfTargetBugs() {
         return to.exactly().stream()
                 .flatMap(wanted -> List.of(VersionEffect.CRASH_PARTS_DATA, VersionEffect.RESTART_PANICS).stream()
                         .filter(row -> row.in(wanted))
@@ -216,25 +218,26 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .toList();
     }
 
-    private Answer ready(ClusterHealth.Clear now, FlagCheck flags) {
-        return new Answer.Ready(
-                now.members().size() + " members run " + versions(now) + ", all healthy, no alarm, no learner"
+    private UpgradeVerdict readyVerdict(ClusterHealth.Clear now, RemovedFlagCheck flags) {
+        return new UpgradeVerdict.Ready(
+                now.members().size() + " members run " + listVersions(now) + ", all healthy, no alarm, no learner"
                         + (stored.isEmpty() ? "" : ", and their databases name the same members"),
-                next(now),
-                flags.unseen());
+                listNextSteps(now),
+                flags.describeUnchecked());
     }
 
-    private List<String> next(ClusterHealth.Clear now) {
+    private List<String> listNextSteps(ClusterHealth.Clear now) {
         var next = new ArrayList<String>();
-        if (now.versions().stream().noneMatch(to::isLineOf)) {
-            next.add("Save a snapshot first: there is no plain way back once all members run " + to.line() + ".");
+        if (now.versions().stream().noneMatch(to::hasSameMinor)) {
+            next.add("Save a snapshot first: there is no plain way back once all members run " + to.minorVersion()
+                    + ".");
         }
-        if (!toRead(now, to).isEmpty()) {
+        if (!membersToRead(now, to).isEmpty()) {
             next.add("If a member ever ran with `--enable-v2`, upgrade with " + BotCommand.RESTART_MEMBERS
                     + ", which reads each log first. By hand, run `etcdutl check v2store` of 3.5.32 or a later 3.5"
                     + " before: older ones miss the entries that 3.6 panics at.");
         }
-        var newest = "the newest " + to.line()
+        var newest = "the newest " + to.minorVersion()
                 + VersionEffect.firstWithout(to.major(), to.minor())
                         .map(version -> " (" + version + " or later has none of the faults I know)")
                         .orElse("");
@@ -248,7 +251,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         return next;
     }
 
-    private static String versions(ClusterHealth.Clear now) {
+    private static String listVersions(ClusterHealth.Clear now) {
         return now.versions().stream()
                 .distinct()
                 .sorted()
@@ -256,11 +259,11 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .collect(Collectors.joining(" and "));
     }
 
-    static boolean isOld(ClusterHealth.Clear now, Member member, Release to) {
-        return now.healthy(member) && !to.isLineOf(version(now, member));
+    static boolean needsUpgrade(ClusterHealth.Clear now, Member member, TargetRelease to) {
+        return now.healthy(member) && !to.hasSameMinor(versionOf(now, member));
     }
 
-    static Version version(ClusterHealth.Clear now, Member member) {
+    static Version versionOf(ClusterHealth.Clear now, Member member) {
         return now.health().get(member.id()) instanceof ClusterHealth.Healthy(_, var version, _)
                 ? version
                 : new Version(0, 0, 0);

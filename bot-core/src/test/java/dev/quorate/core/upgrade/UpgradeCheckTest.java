@@ -52,9 +52,9 @@ final class UpgradeCheckTest {
     }
 
     private String answer(Scene scene, String to) {
-        var release = Release.of(to).orElseThrow();
+        var release = TargetRelease.parse(to).orElseThrow();
         var state = scene.state();
-        return UpgradeCheckText.of(state, release, new UpgradeCheck(state, release, stored).answer());
+        return UpgradeCheckText.of(state, release, new UpgradeCheck(state, release, stored).judge());
     }
 
     @Test
@@ -218,7 +218,8 @@ final class UpgradeCheckTest {
     @Test
     void the_way_to_3_7_asks_for_no_database_and_for_a_late_3_6() {
         var scene = running("3.6.4", "3.6.17", "3.6.17");
-        assertThat(UpgradeCheck.toRead(scene.state(), Release.of("3.7").orElseThrow()))
+        assertThat(UpgradeCheck.membersToRead(
+                        scene.state(), TargetRelease.parse("3.7").orElseThrow()))
                 .isEmpty();
         assertThat(answer(scene, "3.7"))
                 .contains("Take ETCD_DISCOVERY out of the settings of etcd on 10.0.1.1")
@@ -229,7 +230,8 @@ final class UpgradeCheckTest {
     void in_the_middle_of_an_upgrade_only_the_members_before_it_are_looked_at() {
         databases(3);
         var scene = running("3.6.17", "3.5.36", "3.5.36");
-        assertThat(UpgradeCheck.toRead(scene.state(), Release.of("3.6").orElseThrow()))
+        assertThat(UpgradeCheck.membersToRead(
+                        scene.state(), TargetRelease.parse("3.6").orElseThrow()))
                 .extracting(Member::where)
                 .containsExactly("10.0.1.2", "10.0.1.3");
         assertThat(answer(scene, "3.6")).startsWith("prod-eu is ready for etcd 3.6: 3 members run 3.5.36 and 3.6.17");
@@ -268,14 +270,14 @@ final class UpgradeCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {"3.6.17", "v3.6.17", "V3.6.17", " 3.6.17 ", "3.6.17-rc.1"})
     void one_release_is_understood_as_people_type_it(String typed) {
-        assertThat(Release.of(typed)).map(Release::toString).contains("3.6.17");
+        assertThat(TargetRelease.parse(typed)).map(TargetRelease::toString).contains("3.6.17");
     }
 
     @Test
     void a_minor_version_is_enough_and_other_words_are_none() {
-        assertThat(Release.of("3.6")).map(Release::toString).contains("3.6");
-        assertThat(Release.of("v3.6.x")).map(Release::toString).contains("3.6");
+        assertThat(TargetRelease.parse("3.6")).map(TargetRelease::toString).contains("3.6");
+        assertThat(TargetRelease.parse("v3.6.x")).map(TargetRelease::toString).contains("3.6");
         assertThat(List.of("3", "latest", "", "3.6.17.1", "3.6,", "99999999999.1"))
-                .allMatch(word -> Release.of(word).isEmpty());
+                .allMatch(word -> TargetRelease.parse(word).isEmpty());
     }
 }

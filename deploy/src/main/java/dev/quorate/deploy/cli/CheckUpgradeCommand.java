@@ -5,8 +5,8 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.UpgradeInspector;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.upgrade.Answer;
-import dev.quorate.core.upgrade.Release;
+import dev.quorate.core.upgrade.TargetRelease;
+import dev.quorate.core.upgrade.UpgradeVerdict;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// `quorate check upgrade`: checks whether an upgrade will work for all clusters, or for the named one.
-record CheckUpgradeCommand(Arguments given, Release to, Optional<String> cluster, Clock clock, Streams streams)
+record CheckUpgradeCommand(Arguments given, TargetRelease to, Optional<String> cluster, Clock clock, Streams streams)
         implements Command {
     /// `words` follow `check upgrade`. That is no subcommand, because `upgrade` is a file's name in any later place.
     static CheckUpgradeCommand of(Arguments given, List<String> words, Clock clock, Streams streams) {
-        var to = words.stream().findFirst().flatMap(Release::of);
+        var to = words.stream().findFirst().flatMap(TargetRelease::parse);
         if (to.isEmpty() || words.size() > 2) {
             throw given.wrong(
                     "`check upgrade` takes a version, such as 3.6, and at most one cluster. For a file named upgrade,"
@@ -59,24 +59,27 @@ record CheckUpgradeCommand(Arguments given, Release to, Optional<String> cluster
                             .map(finding -> finding.json(now))
                             .toList(),
                     List.of(UpgradeCheckText.of(seen, to, answer)));
-            exit = answer instanceof Answer.Ready || answer instanceof Answer.Reached ? exit : Exit.BAD;
+            exit = answer instanceof UpgradeVerdict.Ready || answer instanceof UpgradeVerdict.AlreadyUpgraded
+                    ? exit
+                    : Exit.BAD;
         }
         return exit;
     }
 
-    private List<CheckLine> findings(ConnectedCluster connected, Answer answer) {
+    private List<CheckLine> findings(ConnectedCluster connected, UpgradeVerdict answer) {
         var about = "cluster " + connected.inventory().name() + ": ";
         var findings = new ArrayList<CheckLine>();
         switch (answer) {
-            case Answer.No(var refusal) ->
+            case UpgradeVerdict.Refused(var refusal) ->
                 findings.add(CheckLine.fail(about + refusal.what() + " " + refusal.why(), refusal.instead()));
-            case Answer.Reached(var versions) -> findings.add(CheckLine.ok(about + "runs " + versions + " already"));
-            case Answer.Ready(var found, var next, var unseen) -> {
+            case UpgradeVerdict.AlreadyUpgraded(var versions) ->
+                findings.add(CheckLine.ok(about + "runs " + versions + " already"));
+            case UpgradeVerdict.Ready(var found, var next, var unseen) -> {
                 findings.add(new CheckLine(
                         CheckLine.Level.OK, about + "ready for etcd " + to + ": " + found, String.join(" ", next)));
                 unseen.forEach(one -> findings.add(CheckLine.warn(about + "settings not seen", one)));
             }
-            case Answer.NotYet(var steps, var unseen) -> {
+            case UpgradeVerdict.NotYet(var steps, var unseen) -> {
                 steps.forEach(step -> findings.add(CheckLine.fail(about + "not ready for etcd " + to, step)));
                 unseen.forEach(one -> findings.add(CheckLine.warn(about + "settings not seen", one)));
             }

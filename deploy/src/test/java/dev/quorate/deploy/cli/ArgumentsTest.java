@@ -3,7 +3,7 @@ package dev.quorate.deploy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.upgrade.Release;
+import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.deploy.record.RunList;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.io.ByteArrayOutputStream;
@@ -91,10 +91,10 @@ final class ArgumentsTest {
     @Test
     void an_upgrade_is_checked_for_one_cluster_or_all() {
         assertThat((CheckUpgradeCommand) parse("check upgrade v3.6"))
-                .returns(Release.of("3.6").orElseThrow(), CheckUpgradeCommand::to)
+                .returns(TargetRelease.parse("3.6").orElseThrow(), CheckUpgradeCommand::to)
                 .returns(Optional.empty(), CheckUpgradeCommand::cluster);
         assertThat((CheckUpgradeCommand) parse("check --json upgrade 3.6.17 prod-eu --config q.yaml"))
-                .returns(Release.of("3.6.17").orElseThrow(), CheckUpgradeCommand::to)
+                .returns(TargetRelease.parse("3.6.17").orElseThrow(), CheckUpgradeCommand::to)
                 .returns(Optional.of("prod-eu"), CheckUpgradeCommand::cluster);
         assertThat(parse("check ./upgrade")).isEqualTo(check(Optional.empty(), List.of(Path.of("./upgrade")), false));
         assertThat(parse("check a.conf upgrade")).isInstanceOf(CheckCommand.class);

@@ -18,17 +18,17 @@ import java.util.stream.Collectors;
 /// Compares the members stored in the databases with the cluster's actual members. A starting member republishes its
 /// record to all, and members on 3.5.20 or later replace the old record with it. From 3.5.26 on, it also deletes
 /// removed members from its own database.
-record StoredCheck(ClusterHealth.Clear now, Release to, Map<MemberId, StoredMembers> stored) {
+record StoredMembersCheck(ClusterHealth.Clear now, TargetRelease to, Map<MemberId, StoredMembers> stored) {
     /// - `restarting`: the members that are restarted anyway before these steps
-    List<String> steps(List<Member> restarting) {
+    List<String> requiredSteps(List<Member> restarting) {
         var marked = new TreeSet<Member>();
         var staleMembers = new TreeMap<Member, Set<String>>();
         var steps = new ArrayList<String>();
-        for (var member : UpgradeCheck.toRead(now, to)) {
+        for (var member : UpgradeCheck.membersToRead(now, to)) {
             switch (stored.getOrDefault(member.id(), new StoredMembers.Unread("nobody read it"))) {
                 case StoredMembers.Unread(var why) ->
                     steps.add("Let me read the database of " + member.where() + " (" + why
-                            + "): it may have members that " + to.line() + " cannot start with.");
+                            + "): it may have members that " + to.minorVersion() + " cannot start with.");
                 case StoredMembers.Listed(var records) -> {
                     var stale = StaleMembers.of(records, now);
                     marked.addAll(stale.learners());
@@ -47,13 +47,14 @@ record StoredCheck(ClusterHealth.Clear now, Release to, Map<MemberId, StoredMemb
             steps.add((restarting.isEmpty() ? "Restart" : "Then restart") + " etcd on "
                     + marked.stream().map(Member::where).collect(Collectors.joining(", "))
                     + (marked.size() > 1 ? ", one after the other" : "") + ": databases still have "
-                    + Amounts.plural(marked.size(), "it as a learner", "them as learners") + ", and " + to.line()
+                    + Amounts.plural(marked.size(), "it as a learner", "them as learners") + ", and "
+                    + to.minorVersion()
                     + " trusts the database.");
         }
         staleMembers.forEach((member, who) -> {
             if (!restarting.contains(member)) {
                 steps.add("Restart etcd on " + member.where() + ": its database still has removed members ("
-                        + String.join(", ", who) + "), and with " + to.line() + " they would be back.");
+                        + String.join(", ", who) + "), and with " + to.minorVersion() + " they would be back.");
             }
         });
         return steps;

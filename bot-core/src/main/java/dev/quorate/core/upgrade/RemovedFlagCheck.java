@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 
 /// Finds settings that the new version has dropped, on the hosts that the bot can reach. It reads the flags as the
 /// start gate does, and adds the variables and keys that the new version would silently ignore.
-record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
+record RemovedFlagCheck(ClusterState seen, ClusterHealth.Clear now, TargetRelease to) {
 
-    List<String> steps() {
+    List<String> requiredSteps() {
         var steps = new ArrayList<String>();
-        for (var member : old()) {
-            unit(member).ifPresent(unit -> {
+        for (var member : membersToUpgrade()) {
+            findUnit(member).ifPresent(unit -> {
                 var renamed = RenamedFlag.ALL.stream()
                         .filter(flag -> isDropped(flag.name())
                                 && !findSettings(unit, flag.name()::equals).isEmpty())
@@ -31,14 +31,14 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
                         .toList();
                 if (!renamed.isEmpty()) {
                     steps.add("In the settings of etcd on " + member.where() + ", " + String.join("; ", renamed)
-                            + ". Then restart it: " + to.line()
+                            + ". Then restart it: " + to.minorVersion()
                             + " exits at the old flag, and ignores the old variable.");
                 }
                 var written = findSettings(
                         unit, name -> isDropped(name) && RenamedFlag.of(name).isEmpty());
                 if (!written.isEmpty()) {
                     steps.add("Take " + String.join(", ", written) + " out of the settings of etcd on " + member.where()
-                            + " and restart it: " + to.line()
+                            + " and restart it: " + to.minorVersion()
                             + " exits at a flag that it does not know, and ignores such a variable."
                             + (writesV2(unit)
                                     ? " etcd " + VersionEffect.V2_WRITES_STOP_START.effect() + ": "
@@ -51,36 +51,36 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
     }
 
     /// Asks people to check the hosts whose settings the bot could not see.
-    List<String> unseen() {
-        var hidden = old().stream()
-                .filter(member -> unit(member).isEmpty())
+    List<String> describeUnchecked() {
+        var hidden = membersToUpgrade().stream()
+                .filter(member -> findUnit(member).isEmpty())
                 .map(Member::where)
                 .toList();
         return hidden.isEmpty()
                 ? List.of()
-                : dropped().stream()
+                : removedFlags().stream()
                         .map(flags -> "I did not see the settings of etcd on "
                                 + (hidden.size() == now.members().size() ? "any host" : String.join(", ", hidden))
                                 + ": look there for "
                                 + String.join(", ", flags.flags())
-                                + ", which " + to.line() + " no longer knows."
+                                + ", which " + to.minorVersion() + " no longer knows."
                                 + (RenamedFlag.ALL.stream().anyMatch(flag -> flags.has(flag.name()))
                                         ? " Replace those that have a successor: `etcd --help` names it."
                                         : ""))
                         .toList();
     }
 
-    private List<Member> old() {
+    private List<Member> membersToUpgrade() {
         return now.members().stream()
-                .filter(member -> UpgradeCheck.isOld(now, member, to))
+                .filter(member -> UpgradeCheck.needsUpgrade(now, member, to))
                 .toList();
     }
 
-    private Optional<DroppedFlags> dropped() {
+    private Optional<DroppedFlags> removedFlags() {
         return DroppedFlags.by(to.major(), to.minor());
     }
 
-    private Optional<HostView.UnitFacts> unit(Member member) {
+    private Optional<HostView.UnitFacts> findUnit(Member member) {
         return seen.hosts().stream()
                 .filter(host -> member.isAt(host.address()))
                 .flatMap(host -> host.unit().stream())
@@ -99,7 +99,7 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
     }
 
     private boolean isDropped(String name) {
-        return dropped().filter(flags -> flags.has(name)).isPresent();
+        return removedFlags().filter(flags -> flags.has(name)).isPresent();
     }
 
     private boolean writesV2(HostView.UnitFacts unit) {
