@@ -56,12 +56,12 @@ import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.watch.IncidentRecorder;
-import dev.quorate.core.watch.Notebook;
-import dev.quorate.core.watch.Paging;
-import dev.quorate.core.watch.Quiets;
-import dev.quorate.core.watch.Surroundings;
+import dev.quorate.core.watch.PagingTargets;
+import dev.quorate.core.watch.QuietPeriods;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.core.watch.polling.WatchEnvironment;
+import dev.quorate.core.watch.polling.WatchStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -113,10 +113,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     public Engine(EngineParts parts, WatchSettings watching) {
-        this(parts, watching, Paging.OFF);
+        this(parts, watching, PagingTargets.OFF);
     }
 
-    public Engine(EngineParts parts, WatchSettings watching, Paging paging) {
+    public Engine(EngineParts parts, WatchSettings watching, PagingTargets paging) {
         this.watching = watching;
         clock = parts.clock();
         people = parts.people();
@@ -148,22 +148,22 @@ public final class Engine implements MessageHandler, AutoCloseable {
                             .addPastAndSave(seen.with(snapshots.scheduleState(seen.name())), inventory),
                     recorder);
         };
-        var notebook = new Notebook(store.outbox());
-        var quiets = new Quiets(notebook, clock);
+        var watchStore = new WatchStore(store.outbox());
+        var quiets = new QuietPeriods(watchStore, clock);
         var incidents = new IncidentRecorder(store.incidents(), recorder::openRuns, clock);
         recorder.onProposed(run -> {
             incidents.addPlan(run);
-            incidents.store();
+            incidents.flush();
         });
 
-        var environment = new Surroundings(
+        var environment = new WatchEnvironment(
                 remembering,
                 name -> snapshots.scheduleState(name),
                 name -> OpenRuns.listFor(name, recorder),
                 name -> rooms.findQueue(name).orElseThrow().plannedEffects(),
                 planning::forAdviceWithoutReads,
                 notifier::tellIncident,
-                notebook,
+                watchStore,
                 people,
                 clock);
         watch = new Watch(clusters(), watching, environment, quiets, incidents, paging);
@@ -341,7 +341,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 recorder::openRuns,
                 cluster -> recorder.lineages()
                         .read(rooms.findQueue(cluster).orElseThrow().inventory()),
-                watching::speaksOf,
+                watching::notifiesAbout,
                 (cluster, text) -> rooms.findQueue(cluster)
                         .ifPresent(queue -> announce(queue.inventory().rooms(), text))));
         snapshots = snapshotScheduler;

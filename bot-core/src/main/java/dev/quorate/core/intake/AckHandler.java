@@ -42,7 +42,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
 
     /// Of the open incidents that fit, those that wait for an `ack` are meant, if there are any.
     private List<Incident> findIncidents(IncomingMessage incoming, ParsedCommand.Ack ack) {
-        var open = watch.incidents().recent().stream()
+        var open = watch.incidents().recentIncidents().stream()
                 .filter(incident -> incident.isOpen() && rooms.mayShow(incoming, incident))
                 .filter(incident -> ack.cluster().stream().allMatch(name -> isAbout(incident, name.value())))
                 .filter(incident ->
@@ -84,13 +84,13 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
             return;
         }
         var taken = meant.stream()
-                .filter(before -> watch.incidents().add(before.id(), event).isPresent())
+                .filter(before -> watch.incidents().addEvent(before.id(), event).isPresent())
                 .toList();
         if (taken.isEmpty()) {
             notifier.refuse(incoming, refuseNoneOpen(ack.word()));
             return;
         }
-        watch.incidents().store();
+        watch.incidents().flush();
         var text = taken.stream().map(before -> describeAck(person, before)).collect(Collectors.joining("\n"))
                 + "\nI call again only for a new fault."
                 + (watch.hasPagers() ? " Your pager does not know of this, so acknowledge the page there too." : "");
@@ -101,7 +101,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
                 .map(queue -> queue.inventory().rooms())
                 .orElse(List.of());
         notifier.answerInAllRooms(incoming, ownRooms, text);
-        cluster.ifPresent(watch::lookSoon);
+        cluster.ifPresent(watch::pollSoon);
     }
 
     private static boolean isTakenBy(String person, Incident incident) {

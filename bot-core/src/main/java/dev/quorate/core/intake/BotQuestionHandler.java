@@ -161,7 +161,7 @@ public record BotQuestionHandler(
         if (!runs.isEmpty()) {
             return runs.stream().map(EventNotices::statusLine).collect(Collectors.joining("\n"));
         }
-        return here.stream().allMatch(queue -> watch.remarks(queue.name()).isEmpty())
+        return here.stream().allMatch(queue -> watch.statusRemarks(queue.name()).isEmpty())
                 ? "Nothing is open in this room."
                 : "No plan is open in this room.";
     }
@@ -175,14 +175,14 @@ public record BotQuestionHandler(
                         : "\nA repair has left these on the hosts. `diagnose` says how to remove them.\n"
                                 + String.join("\n", left))
                 + describeShortage(here)
-                + Stream.concat(notifier.listWarnings().stream(), watch.pagingTroubles().stream())
+                + Stream.concat(notifier.listWarnings().stream(), watch.pagingFailures().stream())
                         .map("\n"::concat)
                         .collect(Collectors.joining());
     }
 
     private String watchRemarks(List<RunQueue> here) {
         return here.stream()
-                .flatMap(queue -> watch.remarks(queue.name()).stream())
+                .flatMap(queue -> watch.statusRemarks(queue.name()).stream())
                 .map("\n"::concat)
                 .collect(Collectors.joining());
     }

@@ -23,7 +23,7 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.runner.RunQueue;
-import dev.quorate.core.watch.Quiets;
+import dev.quorate.core.watch.QuietPeriods;
 import dev.quorate.core.watch.Watch;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,7 @@ public record QuietHandler(
         People people,
         ApprovalPolicy policy,
         Watch watch,
-        Quiets quiets,
+        QuietPeriods quiets,
         Clock clock) {
 
     void answer(IncomingMessage incoming, ParsedCommand.Quiet quiet) {
@@ -66,12 +66,12 @@ public record QuietHandler(
                     "I do not watch " + cluster + ", so I never call about it.",
                     "`watch: true` in its configuration switches the watch on.");
         }
-        if (time.compareTo(Quiets.LONGEST) > 0) {
+        if (time.compareTo(QuietPeriods.LONGEST) > 0) {
             return refusal(
-                    "I keep quiet for " + Quiets.LONGEST.toDays() + " days at most.",
+                    "I keep quiet for " + QuietPeriods.LONGEST.toDays() + " days at most.",
                     "For longer, write `watch: false` into the configuration of " + cluster + ".");
         }
-        return time.isZero() && quiets.until(cluster).isEmpty()
+        return time.isZero() && quiets.quietUntil(cluster).isEmpty()
                 ? refusal("I am not quiet about " + cluster + ".", "Say `diagnose` to see how it is.")
                 : Optional.empty();
     }
@@ -92,7 +92,7 @@ public record QuietHandler(
                 : person + " has asked me to keep quiet about " + cluster + " until " + Utc.day(until)
                         + ". Until then I call nobody, even if it loses its quorum. `quiet " + cluster
                         + " off` ends that.";
-        var ask = new Ask(Quiets.RUNBOOK, cluster, Map.of(), quiet.reason(), person);
+        var ask = new Ask(QuietPeriods.RUNBOOK, cluster, Map.of(), quiet.reason(), person);
         var origin = new Origin(List.of(incoming.account().toString()), "", Duration.ZERO);
         recorder.recordWithoutRun(
                 Request.of(toRecordedPlan(title, ask, now), policy, now, origin),

@@ -118,7 +118,7 @@ public final class Observer {
                         .exam();
                 var vitals = new VitalsReader(cluster, clock).sampleAgain(first);
                 yield first.with(new Examination(
-                        diagnostics.hosts(), vitals, diagnostics.runs(), diagnostics.past(), clock.lostLately()));
+                        diagnostics.hosts(), vitals, diagnostics.runs(), diagnostics.past(), clock.recentStall()));
             }
             case Purpose.Refresh(var seen, var focus, var stale) ->
                 reader(cluster).refresh(focus, stale, seen);
@@ -142,7 +142,7 @@ public final class Observer {
         var read = details.contains(Detail.ALL_STORED_DATA)
                 ? new SetAsideDataReader(cluster.hosts()).addAll(withPast)
                 : withPast;
-        var seen = read.with(read.exam().slowedBy(clock.lostLately()));
+        var seen = read.with(read.exam().slowedBy(clock.recentStall()));
         if (details.contains(Detail.USAGE)) {
             return new DatabaseReader(cluster).withUsage(seen);
         }

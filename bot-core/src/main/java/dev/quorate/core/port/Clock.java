@@ -27,7 +27,7 @@ public interface Clock {
     }
 
     /// Runs `wait`, and measures how long this process was kept from running meanwhile.
-    default <T> Measured<T> timed(Supplier<T> wait) {
+    default <T> Measured<T> measureStall(Supplier<T> wait) {
         return new Measured<>(wait.get(), Duration.ZERO);
     }
 
@@ -35,7 +35,7 @@ public interface Clock {
     record Measured<T>(T result, Duration lost) {}
 
     /// Returns how much the timed waits of the last minute have lost. Zero on a machine that has CPU to spare.
-    default Duration lostLately() {
+    default Duration recentStall() {
         return Duration.ZERO;
     }
 

@@ -22,13 +22,13 @@ record SteadyClock(Clock clock) implements Clock {
     }
 
     @Override
-    public <T> Measured<T> timed(Supplier<T> wait) {
-        return clock.timed(wait);
+    public <T> Measured<T> measureStall(Supplier<T> wait) {
+        return clock.measureStall(wait);
     }
 
     @Override
-    public Duration lostLately() {
-        return clock.lostLately();
+    public Duration recentStall() {
+        return clock.recentStall();
     }
 
     @Override

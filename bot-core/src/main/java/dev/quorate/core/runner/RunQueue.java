@@ -13,7 +13,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
-import dev.quorate.core.watch.PlannedEffects;
+import dev.quorate.core.watch.polling.ExpectedDisruption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -86,11 +86,11 @@ public final class RunQueue {
                 .findFirst();
     }
 
-    public PlannedEffects plannedEffects() {
+    public ExpectedDisruption plannedEffects() {
         var isAlive = runnerThread.filter(Thread::isAlive).isPresent();
         return activeRun()
-                .map(run -> PlannedEffects.of(run, isAlive && run.state() == RunState.RUNNING))
-                .orElse(PlannedEffects.NONE);
+                .map(run -> ExpectedDisruption.of(run, isAlive && run.state() == RunState.RUNNING))
+                .orElse(ExpectedDisruption.NONE);
     }
 
     /// Returns why no run can start here now: another is under way, or disk space for its audit record is short. A

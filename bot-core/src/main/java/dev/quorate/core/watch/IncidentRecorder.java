@@ -9,6 +9,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.watch.polling.IncidentTopic;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,7 +40,7 @@ public final class IncidentRecorder {
     private final Clock clock;
     private final Map<IncidentId, Incident> recent = new LinkedHashMap<>();
     /// The newest incident of each topic, by `source`.
-    private final Map<String, Map<Topic, IncidentId>> newest = new HashMap<>();
+    private final Map<String, Map<IncidentTopic, IncidentId>> newest = new HashMap<>();
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Queue<IncidentEntry> unstored = new LinkedBlockingQueue<>(MOST_UNSTORED);
@@ -54,7 +55,7 @@ public final class IncidentRecorder {
     }
 
     /// Whose notices tell of an incident: a cluster's, or a room's for the bot's own network.
-    static String source(IncidentEvent.Opened opened) {
+    static String sourceOf(IncidentEvent.Opened opened) {
         return opened.cluster().isEmpty() ? opened.rooms().getFirst() : opened.cluster();
     }
 
@@ -62,7 +63,7 @@ public final class IncidentRecorder {
     public void load() {
         for (var id : audit.activeSince(clock.now().minus(KEPT_AFTER_END))) {
             try {
-                remember(new Incident(audit.entries(id)));
+                cache(new Incident(audit.entries(id)));
             } catch (AuditRecord.StoreException e) {
                 LOG.warn("{} cannot be read, so I do not continue it", id, e);
             }
@@ -73,17 +74,18 @@ public final class IncidentRecorder {
     /// one goes on.
     public void adopt(List<Incident> seenWithoutStore) {
         seenWithoutStore.forEach(this::adopt);
-        store();
+        flush();
     }
 
     private synchronized void adopt(Incident incident) {
         var opened = incident.opened();
-        var own = newest(source(opened), new Topic(opened.topic())).filter(Incident::isOpen);
-        incident.entries().forEach(this::queue);
-        remember(incident);
+        var own =
+                findNewest(sourceOf(opened), new IncidentTopic(opened.topic())).filter(Incident::isOpen);
+        incident.entries().forEach(this::enqueue);
+        cache(incident);
         own.ifPresent(older -> {
-            add(incident.id(), new IncidentEvent.Closed(clock.now(), "It goes on as " + older.id() + "."));
-            remember(older);
+            addEvent(incident.id(), new IncidentEvent.Closed(clock.now(), "It goes on as " + older.id() + "."));
+            cache(older);
         });
     }
 
@@ -93,7 +95,7 @@ public final class IncidentRecorder {
     }
 
     /// The incidents that are open, or ended within the last hour. The oldest first.
-    public synchronized List<Incident> recent() {
+    public synchronized List<Incident> recentIncidents() {
         var oldest = clock.now().minus(KEPT_AFTER_END);
         recent.values()
                 .removeIf(
@@ -101,30 +103,31 @@ public final class IncidentRecorder {
         return List.copyOf(recent.values());
     }
 
-    synchronized Optional<Incident> newest(String source, Topic topic) {
+    synchronized Optional<Incident> findNewest(String source, IncidentTopic topic) {
         return Optional.ofNullable(newest.getOrDefault(source, Map.of()).get(topic))
                 .map(recent::get);
     }
 
-    synchronized List<Incident> open(String source) {
+    synchronized List<Incident> openIncidents(String source) {
         return newest.getOrDefault(source, Map.of()).keySet().stream()
-                .flatMap(topic -> newest(source, topic).stream())
+                .flatMap(topic -> findNewest(source, topic).stream())
                 .filter(Incident::isOpen)
                 .toList();
     }
 
-    synchronized Incident open(IncidentEvent.Opened opened) {
+    synchronized Incident openIncident(IncidentEvent.Opened opened) {
         var now = clock.now();
-        var unique = source(opened) + " " + opened.topic() + " " + now + " " + recent().size();
-        return changed(Incident.of(IncidentId.of(opened.since(), unique), now, opened));
+        var unique = sourceOf(opened) + " " + opened.topic() + " " + now + " "
+                + recentIncidents().size();
+        return publishChange(Incident.of(IncidentId.of(opened.since(), unique), now, opened));
     }
 
     /// Returns the incident with the event. Returns empty, and adds nothing, if the incident is over; only its return
     /// may follow its end.
-    public synchronized Optional<Incident> add(IncidentId id, IncidentEvent event) {
+    public synchronized Optional<Incident> addEvent(IncidentId id, IncidentEvent event) {
         return Optional.ofNullable(recent.get(id))
                 .filter(incident -> incident.isOpen() != (event instanceof IncidentEvent.Returned))
-                .map(incident -> changed(incident.with(clock.now(), event)));
+                .map(incident -> publishChange(incident.with(clock.now(), event)));
     }
 
     /// Adds the plan to each open incident of its cluster that lacks it.
@@ -132,39 +135,39 @@ public final class IncidentRecorder {
         var plan = run.plan();
         var asked = new IncidentEvent.PlanAsked(
                 run.run(), run.digest().brief(), plan.title(), run.request().asker());
-        open(plan.ask().cluster().value()).stream()
+        openIncidents(plan.ask().cluster().value()).stream()
                 .filter(incident -> !incident.plans().contains(asked))
-                .forEach(incident -> add(incident.id(), asked));
+                .forEach(incident -> addEvent(incident.id(), asked));
     }
 
     /// Finds the plans that are older than their incident, and those that a crash has kept from it.
     void addOpenPlans(ClusterName cluster) {
-        if (!open(cluster.value()).isEmpty()) {
+        if (!openIncidents(cluster.value()).isEmpty()) {
             openRuns.apply(cluster).forEach(this::addPlan);
         }
     }
 
-    private Incident changed(Incident incident) {
-        remember(incident);
-        queue(incident.entries().getLast());
+    private Incident publishChange(Incident incident) {
+        cache(incident);
+        enqueue(incident.entries().getLast());
         listeners.forEach(Runnable::run);
         return incident;
     }
 
-    private synchronized void remember(Incident incident) {
+    private synchronized void cache(Incident incident) {
         recent.put(incident.id(), incident);
-        newest.computeIfAbsent(source(incident.opened()), _ -> new HashMap<>())
-                .put(new Topic(incident.opened().topic()), incident.id());
+        newest.computeIfAbsent(sourceOf(incident.opened()), _ -> new HashMap<>())
+                .put(new IncidentTopic(incident.opened().topic()), incident.id());
     }
 
-    private void queue(IncidentEntry entry) {
+    private void enqueue(IncidentEntry entry) {
         if (!unstored.offer(entry)) {
             LOG.error("too many events wait for the store; not recorded: {}", entry);
         }
     }
 
     /// Writes the events that wait. It never throws, and leaves the work to a thread that is at it already.
-    public void store() {
+    public void flush() {
         if (unstored.isEmpty() || !writing.tryLock()) {
             return;
         }

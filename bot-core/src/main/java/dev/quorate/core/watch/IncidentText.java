@@ -11,6 +11,9 @@ import dev.quorate.core.finding.Subject;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.question.StatusHeadline;
+import dev.quorate.core.watch.alert.AlertText;
+import dev.quorate.core.watch.polling.IncidentTopic;
+import dev.quorate.core.watch.polling.PollResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +26,7 @@ final class IncidentText {
     private IncidentText() {}
 
     /// The report ends with the thing to do, so the time and the owner go below its first line.
-    static Report open(IncidentMessage message, Report report, Optional<Incident> incident) {
+    static Report reportOpen(PostedNotice message, Report report, Optional<Incident> incident) {
         var rows = new ArrayList<>(report.rows());
         var time = message.times() == 1
                 ? "I noticed it at " + Utc.clock(message.began()) + "."
@@ -32,7 +35,7 @@ final class IncidentText {
         rows.add(
                 1,
                 Report.Row.text(
-                        (time + " " + incident.map(IncidentText::ownership).orElse("")).strip()));
+                        (time + " " + incident.map(IncidentText::describeOwner).orElse("")).strip()));
         var ack = incident.filter(open -> !open.isAcknowledged())
                 .map(open -> "ack " + open.id().shortId());
         return Report.of(rows)
@@ -42,7 +45,7 @@ final class IncidentText {
     }
 
     /// Who is on it, or how to say so. Empty if nobody is, and nobody was called.
-    static String ownership(Incident incident) {
+    static String describeOwner(Incident incident) {
         var owner = incident.owner();
         if (incident.isAcknowledged()) {
             return owner.map(ack -> ack.event().person() + " has been on it since " + Utc.clock(ack.at()) + ".")
@@ -62,30 +65,30 @@ final class IncidentText {
     }
 
     /// What the audit record and the pager get.
-    static IncidentEvent.Diagnosed diagnosis(Explanation found) {
+    static IncidentEvent.Diagnosed toDiagnosedEvent(FaultExplanation found) {
         var report = found.report();
         var nextStep = found.nextStep().isEmpty()
                 ? report.buttons().stream().findFirst().map(command -> "Say `" + command + "`.")
                 : Optional.of(Report.of(found.nextStep()).text());
         return new IncidentEvent.Diagnosed(
                 report.rows().getFirst().text(),
-                cause(report).orElse(""),
+                findCause(report).orElse(""),
                 nextStep.orElse("Say `diagnose`."),
                 report.text());
     }
 
     /// For a call that cannot wait for the hosts. It advises nothing, since the endpoints do not show which cure is
     /// safe.
-    static Report withoutCause(Sight poll) {
+    static Report reportWithoutCause(PollResult poll) {
         var certain = poll.findings().stream()
                 .filter(finding -> Findings.isLostQuorum(finding)
                         || Findings.isLostData(finding)
-                        || (finding.matters() && Topic.of(finding).isAboutData()))
+                        || (finding.matters() && IncidentTopic.of(finding).isAboutData()))
                 .toList();
         var rows = new ArrayList<>(List.of(Report.Row.headline(StatusHeadline.of(poll.seen(), poll.findings()))));
         certain.forEach(finding -> rows.add(Report.Row.text(finding.summary())));
-        var down = Sight.down(poll.seen());
-        poll.silent(EndpointView.Silence.BOT_LATE).forEach(down::remove);
+        var down = PollResult.downHosts(poll.seen());
+        poll.silentHosts(EndpointView.Silence.BOT_LATE).forEach(down::remove);
         if (!down.isEmpty()) {
             rows.add(Report.Row.text("etcd does not serve me on "
                     + down.stream().map(Formats::printable).collect(Collectors.joining(", ")) + "."));
@@ -102,40 +105,40 @@ final class IncidentText {
                 .offering(List.of("diagnose"));
     }
 
-    static Report over(IncidentMessage message, String state, Optional<Incident> incident) {
+    static Report reportEnded(PostedNotice message, String state, Optional<Incident> incident) {
         var span =
                 Utc.clock(message.began()) + " to " + Utc.clock(message.ended().orElseThrow());
         var rows = new ArrayList<>(List.of(
                 Report.Row.headline("Over. " + state),
                 Report.Row.text("From " + span + (message.times() > 1 ? ", " + message.times() + " times" : "") + ": "
-                        + past(message))));
+                        + describePast(message))));
         incident.ifPresent(ended -> rows.add(Report.Row.text(
                 ended.owner().map(ack -> ack.event().person() + " was on it. ").orElse("")
                         + "For a summary, say `brief " + ended.id().shortId() + "`.")));
         return Report.of(rows).judging(true);
     }
 
-    static Report replaced(IncidentMessage message) {
+    static Report reportReplaced(PostedNotice message) {
         return Report.of(List.of(
                 Report.Row.headline("My newer message below takes the place of this one."),
-                Report.Row.text("From " + Utc.clock(message.began()) + ": " + past(message))));
+                Report.Row.text("From " + Utc.clock(message.began()) + ": " + describePast(message))));
     }
 
-    private static String past(IncidentMessage message) {
+    private static String describePast(PostedNotice message) {
         return message.what()
-                + (message.marks().contains(IncidentMessage.LOST_QUORUM) ? " The quorum was lost in that time." : "");
+                + (message.marks().contains(PostedNotice.LOST_QUORUM) ? " The quorum was lost in that time." : "");
     }
 
-    static Optional<String> cause(Report report) {
+    static Optional<String> findCause(Report report) {
         return report.findings().stream()
-                .filter(Troubles::counts)
+                .filter(FaultFinder::countsAsFault)
                 .map(Finding::summary)
                 .findFirst();
     }
 
     /// The cause, or else the first sentence below the headline.
-    static String what(Report report) {
-        return cause(report)
+    static String summarize(Report report) {
+        return findCause(report)
                 .orElseGet(() -> report.rows().stream()
                         .filter(row ->
                                 row.style() == Report.Style.TEXT && !row.text().isEmpty())
@@ -145,9 +148,9 @@ final class IncidentText {
     }
 
     /// Equal for two reports that differ only in their evidence and figures, which is worth no edit.
-    static String gist(IncidentMessage message, Report report, Optional<Incident> incident) {
+    static String contentHash(PostedNotice message, Report report, Optional<Incident> incident) {
         var causes = report.findings().stream()
-                .filter(finding -> finding.matters() || Troubles.counts(finding))
+                .filter(finding -> finding.matters() || FaultFinder.countsAsFault(finding))
                 .map(finding -> finding.code().id() + "/" + finding.subject().word())
                 .sorted()
                 .toList();
@@ -157,6 +160,6 @@ final class IncidentText {
                 .map(Report.Row::text)
                 .toList();
         return Fingerprint.sha256(message.times() + " " + causes + own + report.buttons()
-                + incident.map(open -> open.id() + ownership(open)).orElse(""));
+                + incident.map(open -> open.id() + describeOwner(open)).orElse(""));
     }
 }

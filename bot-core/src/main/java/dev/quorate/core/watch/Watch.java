@@ -8,6 +8,12 @@ import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.watch.alert.AlertReceiver;
+import dev.quorate.core.watch.alert.AlertRouter;
+import dev.quorate.core.watch.alert.IncomingAlert;
+import dev.quorate.core.watch.polling.HistoryStore;
+import dev.quorate.core.watch.polling.PollScheduler;
+import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Observes each cluster every few seconds, on a thread of its own, so that a slow one delays no other.
-public final class Watch implements Board, Alerts, AutoCloseable {
+public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
 
@@ -36,13 +42,13 @@ public final class Watch implements Board, Alerts, AutoCloseable {
     private static final Duration BETWEEN_SAVED_HISTORIES = Duration.ofMinutes(1);
 
     /// What the cluster watches share.
-    record Common(
+    record SharedParts(
             WatchSettings settings,
-            Surroundings around,
-            Quiets quiets,
+            WatchEnvironment around,
+            QuietPeriods quiets,
             IncidentRecorder recorder,
             HistoryStore histories,
-            Pacing pacing,
+            PollScheduler pacing,
             ExecutorService threads,
             Set<ClusterName> withRoommates) {
 
@@ -58,7 +64,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             return around.notebook().outbox().isLeader();
         }
 
-        boolean isCrowded() {
+        boolean watchesSeveral() {
             return settings.onCall().size() > 1;
         }
 
@@ -67,53 +73,56 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         }
     }
 
-    private final Common common;
-    private final AlertOwners owners;
-    private final OwnNetwork network;
-    private final List<OwnTroubles> botHealth;
-    private final List<PagerFeed> pagers;
-    private final Optional<HeartbeatFeed> heartbeat;
-    private final Map<ClusterName, Lookout> watches = new LinkedHashMap<>();
-    private final Map<ClusterName, Loop> loops = new ConcurrentHashMap<>();
+    private final SharedParts sharedParts;
+    private final AlertRouter owners;
+    private final BotNetworkWatch network;
+    private final List<BotHealthWatch> botHealth;
+    private final List<PagerSender> pagers;
+    private final Optional<HeartbeatSender> heartbeat;
+    private final Map<ClusterName, ClusterWatch> watches = new LinkedHashMap<>();
+    private final Map<ClusterName, WatchLoop> loops = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     public Watch(
             List<? extends ClusterReader> clusters,
             WatchSettings settings,
-            Surroundings around,
-            Quiets quiets,
+            WatchEnvironment around,
+            QuietPeriods quiets,
             IncidentRecorder recorder,
-            Paging paging) {
+            PagingTargets paging) {
         var inventories = clusters.stream().map(ClusterReader::inventory).toList();
         var watched = clusters.stream()
-                .filter(cluster -> settings.looksAt(cluster.inventory().name()))
+                .filter(cluster -> settings.observes(cluster.inventory().name()))
                 .toList();
         var endpoints = watched.stream()
                 .mapToLong(cluster -> cluster.inventory().endpoints().size())
                 .sum();
 
         var rooms = WatchedRoom.of(inventories, settings);
-        var pacing = new Pacing(endpoints, settings.every(), around.clock());
+        var pollScheduler = new PollScheduler(endpoints, settings.every(), around.clock());
         var histories = new HistoryStore(
                 around.notebook(),
                 around.clock(),
-                Collections.max(List.of(BETWEEN_SAVED_HISTORIES, pacing.betweenSamples())));
-        common = new Common(settings, around, quiets, recorder, histories, pacing, threads, withRoommates(inventories));
-        network = new OwnNetwork(rooms, common);
-        botHealth = rooms.stream().map(room -> new OwnTroubles(room, common)).toList();
+                Collections.max(List.of(BETWEEN_SAVED_HISTORIES, pollScheduler.sampleInterval())));
+        sharedParts = new SharedParts(
+                settings, around, quiets, recorder, histories, pollScheduler, threads, findRoomSharers(inventories));
+        network = new BotNetworkWatch(rooms, sharedParts);
+        botHealth = rooms.stream()
+                .map(room -> new BotHealthWatch(room, sharedParts))
+                .toList();
         pagers = paging.pagers().stream()
-                .map(pager -> new PagerFeed(pager, paging.webPage(), common))
+                .map(pager -> new PagerSender(pager, paging.webPage(), sharedParts))
                 .toList();
         heartbeat = paging.heartbeat()
-                .map(receiver -> new HeartbeatFeed(receiver, watches.values(), this::isLateFor, common));
-        owners = new AlertOwners(watched);
+                .map(receiver -> new HeartbeatSender(receiver, watches.values(), this::isLateFor, sharedParts));
+        owners = new AlertRouter(watched);
         for (var cluster : watched) {
-            var firstSample = common.pacing().firstSample(watches.size(), watched.size());
-            watches.put(cluster.inventory().name(), new Lookout(cluster, common, network, firstSample));
+            var firstSample = sharedParts.pacing().firstSampleDelay(watches.size(), watched.size());
+            watches.put(cluster.inventory().name(), new ClusterWatch(cluster, sharedParts, network, firstSample));
         }
     }
 
-    private static Set<ClusterName> withRoommates(List<Inventory> clusters) {
+    private static Set<ClusterName> findRoomSharers(List<Inventory> clusters) {
         var counts = clusters.stream()
                 .flatMap(cluster -> cluster.rooms().stream())
                 .collect(Collectors.groupingBy(room -> room, Collectors.counting()));
@@ -126,87 +135,88 @@ public final class Watch implements Board, Alerts, AutoCloseable {
     /// Continues the incidents of the last bot. Those of clusters and rooms that are no longer watched end here, so
     /// that their alerts do.
     public void resumeIncidents() {
-        var recorder = common.recorder();
+        var recorder = sharedParts.recorder();
         recorder.load();
         var sources = Stream.concat(
                         watches.keySet().stream().map(ClusterName::value),
-                        botHealth.stream().map(OwnTroubles::room))
+                        botHealth.stream().map(BotHealthWatch::room))
                 .collect(Collectors.toSet());
         var ended = new IncidentEvent.Closed(
-                common.clock().now(), "It is no longer watched, because my configuration has changed.");
-        for (var incident : recorder.recent()) {
-            var isWatched = sources.contains(IncidentRecorder.source(incident.opened()));
-            recorder.add(incident.id(), isWatched ? new IncidentEvent.Continued() : ended);
+                sharedParts.clock().now(), "It is no longer watched, because my configuration has changed.");
+        for (var incident : recorder.recentIncidents()) {
+            var isWatched = sources.contains(IncidentRecorder.sourceOf(incident.opened()));
+            recorder.addEvent(incident.id(), isWatched ? new IncidentEvent.Continued() : ended);
         }
-        recorder.store();
+        recorder.flush();
     }
 
     public IncidentRecorder incidents() {
-        return common.recorder();
+        return sharedParts.recorder();
     }
 
     /// Lets the notice of this cluster show a new owner now, and not at the next regular observation.
-    public void lookSoon(ClusterName cluster) {
-        Optional.ofNullable(loops.get(cluster)).ifPresent(Loop::wake);
+    public void pollSoon(ClusterName cluster) {
+        Optional.ofNullable(loops.get(cluster)).ifPresent(WatchLoop::wake);
     }
 
     /// The clusters' polls are spread evenly over the time between two of them.
     public void start() {
-        var every = common.every();
+        var every = sharedParts.every();
         for (var watch : watches.values()) {
-            var loop = new Loop(
+            var loop = new WatchLoop(
                     watch.name().value(),
-                    watch::round,
+                    watch::runRound,
                     every.multipliedBy(loops.size()).dividedBy(watches.size()),
-                    common);
+                    sharedParts);
             loops.put(watch.name(), loop);
             watch.onDisconnect(loop::wake);
             threads.execute(loop);
         }
         if (!botHealth.isEmpty()) {
-            Loop.Round own = () -> {
-                lookAtBot();
+            WatchLoop.Round own = () -> {
+                watchBot();
                 return every.dividedBy(5);
             };
-            threads.execute(new Loop("myself", own, Duration.ZERO, common));
+            threads.execute(new WatchLoop("myself", own, Duration.ZERO, sharedParts));
         }
         if (!watches.isEmpty()) {
-            Loop.Round saving = () -> {
-                common.histories().saveDue();
+            WatchLoop.Round saving = () -> {
+                sharedParts.histories().saveDue();
                 return every;
             };
-            threads.execute(new Loop("the histories", saving, every, common));
+            threads.execute(new WatchLoop("the histories", saving, every, sharedParts));
         }
         for (var pager : pagers) {
-            var loop = new Loop("the pager", pager::round, Duration.ZERO, common);
-            common.recorder().onChange(loop::wake);
+            var loop = new WatchLoop("the pager", pager::runRound, Duration.ZERO, sharedParts);
+            sharedParts.recorder().onChange(loop::wake);
             threads.execute(loop);
         }
-        heartbeat.ifPresent(feed -> threads.execute(new Loop("the heartbeat", feed::round, every, common)));
+        heartbeat.ifPresent(
+                feed -> threads.execute(new WatchLoop("the heartbeat", feed::runRound, every, sharedParts)));
     }
 
     /// Observes every cluster once, on this thread. For whoever does not `start` the watch. Returns how soon the
     /// next observation is due.
-    public Duration lookOnce() throws InterruptedException {
-        var due = new ArrayList<>(List.of(common.every()));
+    public Duration runOneRound() throws InterruptedException {
+        var due = new ArrayList<>(List.of(sharedParts.every()));
         for (var watch : watches.values()) {
-            due.add(watch.round());
+            due.add(watch.runRound());
         }
-        lookAtBot();
-        common.histories().saveDue();
+        watchBot();
+        sharedParts.histories().saveDue();
         for (var pager : pagers) {
-            var _ = pager.round();
+            var _ = pager.runRound();
         }
         if (heartbeat.isPresent()) {
-            var _ = heartbeat.get().round();
+            var _ = heartbeat.get().runRound();
         }
         return Collections.min(due);
     }
 
-    private void lookAtBot() throws InterruptedException {
-        network.round();
+    private void watchBot() throws InterruptedException {
+        network.runRound();
         for (var room : botHealth) {
-            room.round(this::isLateFor, pagers);
+            room.runRound(this::isLateFor, pagers);
         }
     }
 
@@ -215,72 +225,75 @@ public final class Watch implements Board, Alerts, AutoCloseable {
     }
 
     /// For `status`: which pagers fail, and why no heartbeat is sent.
-    public List<String> pagingTroubles() {
+    public List<String> pagingFailures() {
         var undelivered = pagers.stream()
-                .flatMap(pager -> pager.status().flatMap(PagerFeed.Status::failure).stream())
+                .flatMap(pager -> pager.status().flatMap(PagerSender.Status::failure).stream())
                 .map(why -> "My alerts are not delivered: " + why + ".");
-        var silent = heartbeat.flatMap(HeartbeatFeed::obstacle).map(why -> "I send no heartbeat: " + why + ".");
+        var silent = heartbeat.flatMap(HeartbeatSender::lastFailure).map(why -> "I send no heartbeat: " + why + ".");
         return Stream.concat(undelivered, silent.stream()).toList();
     }
 
     private boolean isLateFor(ClusterName cluster) {
         return Objects.requireNonNull(watches.get(cluster)).hasMissedMember()
-                || Optional.ofNullable(loops.get(cluster)).filter(Loop::isLate).isPresent();
+                || Optional.ofNullable(loops.get(cluster))
+                        .filter(WatchLoop::isLate)
+                        .isPresent();
     }
 
     /// For `status`: what was told of this cluster and is not over, and whether it is kept quiet.
-    public List<String> remarks(ClusterName cluster) {
+    public List<String> statusRemarks(ClusterName cluster) {
         var watch = watches.get(cluster);
         if (watch == null) {
             return List.of();
         }
-        var remarks = new ArrayList<>(watch.openMessages());
-        common.quiets()
-                .until(cluster)
+        var remarks = new ArrayList<>(watch.describeOpenNotices());
+        sharedParts
+                .quiets()
+                .quietUntil(cluster)
                 .ifPresent(until -> remarks.add("I keep quiet about " + cluster + " until " + Utc.day(until) + "."));
         return remarks;
     }
 
     /// When each quiet ends. Answers from memory.
-    public Map<ClusterName, Instant> quiets() {
-        return common.quiets().known();
+    public Map<ClusterName, Instant> quietEnds() {
+        return sharedParts.quiets().cachedEnds();
     }
 
     public Past past(ClusterName cluster) {
-        return Optional.ofNullable(watches.get(cluster)).map(Lookout::past).orElse(Past.NONE);
+        return Optional.ofNullable(watches.get(cluster)).map(ClusterWatch::past).orElse(Past.NONE);
     }
 
     @Override
-    public List<ClusterView> clusters() {
-        return watches.values().stream().map(Lookout::view).toList();
+    public List<ClusterStatus> clusters() {
+        return watches.values().stream().map(ClusterWatch::status).toList();
     }
 
     @Override
-    public Optional<ClusterView> cluster(ClusterName name) {
-        return Optional.ofNullable(watches.get(name)).map(Lookout::view);
+    public Optional<ClusterStatus> cluster(ClusterName name) {
+        return Optional.ofNullable(watches.get(name)).map(ClusterWatch::status);
     }
 
     @Override
     public Duration lag() {
         return loops.values().stream()
-                .map(Loop::lag)
+                .map(WatchLoop::lag)
                 .filter(Duration::isPositive)
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
     }
 
     @Override
-    public Taken take(Optional<ClusterName> cluster, List<Alert> alerts) {
-        var finder = owners.finder(cluster);
-        var byCluster = new LinkedHashMap<ClusterName, List<Alert>>();
+    public Receipt receive(Optional<ClusterName> cluster, List<IncomingAlert> alerts) {
+        var finder = owners.clusterFinder(cluster);
+        var byCluster = new LinkedHashMap<ClusterName, List<IncomingAlert>>();
         alerts.forEach(alert -> finder.apply(alert)
                 .ifPresent(name ->
                         byCluster.computeIfAbsent(name, _ -> new ArrayList<>()).add(alert)));
         var failures = new ArrayList<AuditRecord.StoreException>();
         byCluster.forEach((name, own) -> {
             try {
-                if (Objects.requireNonNull(watches.get(name)).take(own)) {
-                    lookSoon(name);
+                if (Objects.requireNonNull(watches.get(name)).receiveAlerts(own)) {
+                    pollSoon(name);
                 }
             } catch (AuditRecord.StoreException e) {
                 failures.add(e);
@@ -291,7 +304,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             throw failures.getFirst();
         }
         var known = byCluster.values().stream().mapToInt(List::size).sum();
-        return new Taken(known, alerts.size() - known);
+        return new Receipt(known, alerts.size() - known);
     }
 
     /// Waits a little for the rounds, so that none uses the store when that is closed next.
@@ -305,9 +318,9 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        if (common.isLeader()) {
-            common.recorder().store();
-            common.histories().saveAll();
+        if (sharedParts.isLeader()) {
+            sharedParts.recorder().flush();
+            sharedParts.histories().saveAll();
         }
     }
 }

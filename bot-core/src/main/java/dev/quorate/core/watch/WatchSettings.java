@@ -28,11 +28,11 @@ public record WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsA
         return new WatchSettings(onCall, showsAll, every, false);
     }
 
-    public boolean speaksOf(ClusterName cluster) {
+    public boolean notifiesAbout(ClusterName cluster) {
         return onCall.containsKey(cluster);
     }
 
-    public boolean looksAt(ClusterName cluster) {
-        return showsAll || speaksOf(cluster);
+    public boolean observes(ClusterName cluster) {
+        return showsAll || notifiesAbout(cluster);
     }
 }

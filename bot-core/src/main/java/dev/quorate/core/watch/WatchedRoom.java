@@ -14,7 +14,7 @@ record WatchedRoom(String name, List<ClusterName> clusters, Set<String> groups) 
     static List<WatchedRoom> of(List<Inventory> clusters, WatchSettings settings) {
         var byRoom = new TreeMap<String, List<ClusterName>>();
         clusters.stream()
-                .filter(cluster -> settings.speaksOf(cluster.name()))
+                .filter(cluster -> settings.notifiesAbout(cluster.name()))
                 .forEach(cluster -> cluster.rooms()
                         .forEach(room -> byRoom.computeIfAbsent(room, _ -> new ArrayList<>())
                                 .add(cluster.name())));

@@ -89,14 +89,14 @@ public final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHo
     }
 
     @Override
-    public <T> Measured<T> timed(Supplier<T> wait) {
+    public <T> Measured<T> measureStall(Supplier<T> wait) {
         var before = own().lost;
         var result = wait.get();
         return new Measured<>(result, own().lost.minus(before));
     }
 
     @Override
-    public Duration lostLately() {
+    public Duration recentStall() {
         return longestLoss;
     }
 

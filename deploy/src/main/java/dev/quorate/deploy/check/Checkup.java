@@ -89,7 +89,8 @@ public final class Checkup {
             findings.addAll(awaited(chats));
             findings.addAll(
                     awaited(List.of(paging), WebClient.DEADLINE.multipliedBy(2).plus(GRACE)));
-            SlowBotDetector.noteLostTime(clock.lostLately()).ifPresent(note -> findings.add(CheckLine.of("bot", note)));
+            SlowBotDetector.noteLostTime(clock.recentStall())
+                    .ifPresent(note -> findings.add(CheckLine.of("bot", note)));
             return findings;
         } finally {
             executor.shutdownNow();
@@ -156,7 +157,7 @@ public final class Checkup {
     /// A port takes longer than its deadline while the bot is short of CPU.
     private List<CheckLine> awaited(Part part, long begun, Duration within) throws InterruptedException {
         var lines = result(part, begun, within);
-        if (lines.isEmpty() && clock.lostLately().compareTo(GRACE) > 0) {
+        if (lines.isEmpty() && clock.recentStall().compareTo(GRACE) > 0) {
             return result(part, begun, within.plus(StallAwareDeadline.LIMIT))
                     .orElseGet(() -> List.of(CheckLine.fail(
                             part.name() + ": not checked, because my own machine is too slow", SlowBotDetector.CURE)));

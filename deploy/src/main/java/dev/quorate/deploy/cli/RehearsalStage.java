@@ -94,11 +94,11 @@ final class RehearsalStage implements AutoCloseable {
         site.map(Site::entrance).ifPresent(engine::connect);
         engine.connect(List.of(console));
         engine.recover();
-        engine.watch().lookOnce();
+        engine.watch().runOneRound();
         cluster.wipe(2);
         engine.watch().start();
         var deadline = clock.elapsed().plus(LONGEST_WAIT);
-        while (engine.watch().remarks(NAME).isEmpty() && clock.elapsed().compareTo(deadline) < 0) {
+        while (engine.watch().statusRemarks(NAME).isEmpty() && clock.elapsed().compareTo(deadline) < 0) {
             clock.pause(EVERY.dividedBy(20));
         }
         console.listen(engine);

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.watch.IncidentAlerts;
+import dev.quorate.core.watch.PagerAlerts;
 import dev.quorate.deploy.yaml.CaFile;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
@@ -74,7 +74,7 @@ final class PagingSection {
         field.section(LABELS).values().forEach((name, value) -> {
             if (!name.matches("(?!__)[a-zA-Z_][a-zA-Z0-9_]*")) {
                 value.note("not the name of a label; write letters, digits and _, as in " + LABELS);
-            } else if (IncidentAlerts.OWN_LABELS.contains(name)) {
+            } else if (PagerAlerts.OWN_LABELS.contains(name)) {
                 value.note("Quorate sets this label itself; write another, as in " + LABELS);
             }
             labels.put(name, value.text("platform"));

@@ -3,7 +3,7 @@ package dev.quorate.deploy.paging;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
-import dev.quorate.core.watch.Paging;
+import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.deploy.config.PagingSettings;
 import dev.quorate.http.paging.Alertmanager;
 import dev.quorate.http.paging.HeartbeatUrl;
@@ -65,8 +65,8 @@ public final class PagingWiring implements AutoCloseable {
         return heartbeat;
     }
 
-    public Paging paging(Optional<WebPageAddress> webPage) {
-        return new Paging(List.copyOf(alertmanagers), webPage, heartbeat.map(url -> url));
+    public PagingTargets paging(Optional<WebPageAddress> webPage) {
+        return new PagingTargets(List.copyOf(alertmanagers), webPage, heartbeat.map(url -> url));
     }
 
     @Override

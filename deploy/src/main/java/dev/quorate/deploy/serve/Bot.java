@@ -14,7 +14,7 @@ import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.CheckpointRecipients;
-import dev.quorate.core.watch.Paging;
+import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
 import dev.quorate.deploy.config.Chats;
@@ -136,7 +136,7 @@ final class Bot {
             warmUp();
         } else if (!configuration.clusters().stream()
                 .allMatch(cluster ->
-                        configuration.watch().looksAt(cluster.inventory().name()))) {
+                        configuration.watch().observes(cluster.inventory().name()))) {
             opened.push(Thread.ofVirtual().name("first observation").start(this::warmUp)::interrupt);
         }
         takeover.recover(engine, clock);
@@ -280,7 +280,7 @@ final class Bot {
     }
 
     Map<ClusterName, Instant> quiets() {
-        return engine.watch().quiets();
+        return engine.watch().quietEnds();
     }
 
     /// Lets each run finish its action, notifies the rooms and closes everything. Returns true if nothing was cut off.
@@ -300,7 +300,7 @@ final class Bot {
                 new SystemResolver());
     }
 
-    private Paging paging() {
+    private PagingTargets paging() {
         try {
             return open(new PagingWiring(configuration.paging())).paging(configuration.page());
         } catch (ConnectionBlocked e) {

@@ -16,8 +16,8 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.watch.Notebook;
-import dev.quorate.core.watch.Quiets;
+import dev.quorate.core.watch.QuietPeriods;
+import dev.quorate.core.watch.polling.WatchStore;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
@@ -100,7 +100,7 @@ final class StorelessWatch implements AutoCloseable {
         incidents = store.incidents();
         var paging = new PagingWiring(configuration.paging());
         opened.push(paging);
-        quiets.forEach(new Quiets(new Notebook(store.outbox()), clock)::set);
+        quiets.forEach(new QuietPeriods(new WatchStore(store.outbox()), clock)::set);
         var clusters = configuration.clusters().stream().map(this::readOnly).toList();
         var engine = new Engine(
                 new EngineParts(clusters, Runbooks.all(), configuration.policy(), configuration.people(), store, clock),

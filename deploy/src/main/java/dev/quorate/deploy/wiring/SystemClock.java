@@ -39,12 +39,12 @@ public final class SystemClock implements Clock {
     }
 
     @Override
-    public <T> Measured<T> timed(Supplier<T> wait) {
+    public <T> Measured<T> measureStall(Supplier<T> wait) {
         return meter.timed(wait);
     }
 
     @Override
-    public Duration lostLately() {
+    public Duration recentStall() {
         return meter.lately();
     }
 

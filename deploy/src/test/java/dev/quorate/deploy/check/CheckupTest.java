@@ -178,7 +178,7 @@ final class CheckupTest {
             }
 
             @Override
-            public Duration lostLately() {
+            public Duration recentStall() {
                 var _ = held.observe(ScriptedPorts.endpoint(1), Duration.ZERO);
                 return Duration.ofSeconds(20);
             }

@@ -44,12 +44,12 @@ final class WatchSectionTest {
 
     @Test
     void a_configuration_that_does_not_ask_for_the_watch_stays_silent() {
-        assertThat(read(ConfigurationFolder.CONSOLE_ONLY).looksAt(new ClusterName("lab")))
+        assertThat(read(ConfigurationFolder.CONSOLE_ONLY).observes(new ClusterName("lab")))
                 .isFalse();
 
         var withPage = read(fleet(1, "watch: off") + "http: {listen: 9390}");
-        assertThat(withPage.looksAt(FIRST)).isTrue();
-        assertThat(withPage.speaksOf(FIRST)).isFalse();
+        assertThat(withPage.observes(FIRST)).isTrue();
+        assertThat(withPage.notifiesAbout(FIRST)).isFalse();
     }
 
     @Test

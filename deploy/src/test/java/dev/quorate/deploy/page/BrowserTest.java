@@ -23,7 +23,7 @@ import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -224,7 +224,7 @@ final class BrowserTest {
         };
     }
 
-    private static ClusterView hostile(ClusterView view) {
+    private static ClusterStatus hostile(ClusterStatus view) {
         var real = view.seen().orElseThrow();
         var at = real.at();
         var endpoints = real.endpoints().stream().map(BrowserTest::hostile).toList();
@@ -243,7 +243,7 @@ final class BrowserTest {
         var past = new Past(
                 Map.of(new Address("w".repeat(60) + ".example"), new Past.Course(points, List.of())),
                 List.of(new Past.Event(at, HOSTILE)));
-        return new ClusterView(
+        return new ClusterStatus(
                 view.inventory(),
                 true,
                 Optional.of(seen),

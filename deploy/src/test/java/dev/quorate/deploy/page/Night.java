@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.Past;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
         var healthy = stage.look("registry");
         CALM.forEach(name -> stage.twin(healthy, name));
         var sick = stage.look("prod-eu");
-        stage.show(new ClusterView(
+        stage.show(new ClusterStatus(
                 sick.inventory(),
                 true,
                 sick.seen(),
@@ -90,7 +90,7 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
         return run;
     }
 
-    private static ClusterView repairing(ClusterView view, RunProgress run) {
+    private static ClusterStatus repairing(ClusterStatus view, RunProgress run) {
         var open = new OpenRun(
                 run.digest().brief(),
                 "replace member 10.0.1.2",
@@ -100,7 +100,7 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
                 Set.of(),
                 "");
         var seen = view.seen().orElseThrow();
-        return new ClusterView(
+        return new ClusterStatus(
                 view.inventory(),
                 true,
                 Optional.of(seen.with(seen.exam().beside(List.of(open)))),

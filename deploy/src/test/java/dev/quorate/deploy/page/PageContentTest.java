@@ -13,7 +13,7 @@ import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ final class PageContentTest {
                 new Past.Point(second - 120, true, false, 5, 5, 100, 100),
                 new Past.Point(second - 60, false, false, none, none, none, none));
         var past = new Past(Map.of(new Address("10.0.1.1"), new Past.Course(points, List.of())), List.of());
-        stage.show(new ClusterView(
+        stage.show(new ClusterStatus(
                 view.inventory(),
                 true,
                 view.seen(),
@@ -108,7 +108,7 @@ final class PageContentTest {
                 .with(Provenance.OF_A_PLAN.withKeyCount(new KeyCount(5, 1200)).heldBecause("most keys were deleted")));
         var schedule = new SnapshotScheduleState(
                 Optional.of(new SnapshotScheduleState.OffSiteListing("/mnt", now, copies)), Map.of());
-        stage.show(new ClusterView(
+        stage.show(new ClusterStatus(
                 view.inventory(),
                 false,
                 view.seen().map(seen -> seen.with(schedule)),
@@ -128,7 +128,7 @@ final class PageContentTest {
 
     @Test
     void a_cluster_that_was_not_looked_at_yet_has_a_page() {
-        stage.show(new ClusterView(
+        stage.show(new ClusterStatus(
                 stage.look("prod").inventory(),
                 false,
                 Optional.empty(),

@@ -29,9 +29,9 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.core.watch.Board;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.deploy.forgery.HeldCluster;
 import dev.quorate.deploy.record.PageTexts;
 import dev.quorate.http.HttpListener;
@@ -61,7 +61,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The page on loopback, over an engine with simulated clusters. A test says what the board shows.
-final class PageStage implements Board, AutoCloseable {
+final class PageStage implements WatchStatus, AutoCloseable {
     static final String OPS = "console:ops";
     static final String LAB = "console:lab";
 
@@ -73,7 +73,7 @@ final class PageStage implements Board, AutoCloseable {
 
     private final Map<String, HeldCluster> clusters = new LinkedHashMap<>();
     private final Map<String, Inventory> inventories = new LinkedHashMap<>();
-    private final Map<ClusterName, ClusterView> views = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Map<ClusterName, ClusterStatus> views = Collections.synchronizedMap(new LinkedHashMap<>());
     private final ScriptedChat chat = new ScriptedChat("console");
     private final Sessions sessions = new Sessions(clock);
     private final Engine engine;
@@ -166,11 +166,11 @@ final class PageStage implements Board, AutoCloseable {
     }
 
     /// Puts the cluster on the board as it is now.
-    ClusterView look(String name) {
+    ClusterStatus look(String name) {
         try {
             var seen = new Checkups(same -> same, clock).at(watched(name), Set.of(Detail.CAUSES));
             var findings = Findings.detect(seen);
-            return show(new ClusterView(
+            return show(new ClusterStatus(
                     watched(name).inventory(),
                     true,
                     Optional.of(seen),
@@ -183,16 +183,16 @@ final class PageStage implements Board, AutoCloseable {
         }
     }
 
-    ClusterView show(ClusterView view) {
+    ClusterStatus show(ClusterStatus view) {
         inventories.put(view.inventory().name().value(), view.inventory());
         views.put(view.inventory().name(), view);
         return view;
     }
 
     /// Shows one more cluster that is like this one, from the next `configure` on.
-    void twin(ClusterView of, String name) {
+    void twin(ClusterStatus of, String name) {
         var like = of.inventory();
-        show(new ClusterView(
+        show(new ClusterStatus(
                 new Inventory(new ClusterName(name), like.endpoints(), like.moreHosts(), like.rooms()),
                 true,
                 of.seen(),
@@ -250,7 +250,7 @@ final class PageStage implements Board, AutoCloseable {
     }
 
     @Override
-    public List<ClusterView> clusters() {
+    public List<ClusterStatus> clusters() {
         return List.copyOf(views.values());
     }
 

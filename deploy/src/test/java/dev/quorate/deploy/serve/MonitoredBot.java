@@ -7,9 +7,9 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.core.watch.Alerts;
-import dev.quorate.core.watch.Board;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
+import dev.quorate.core.watch.WatchStatus;
+import dev.quorate.core.watch.alert.AlertReceiver;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.http.Routes;
@@ -66,10 +66,10 @@ final class MonitoredBot implements AutoCloseable {
     }
 
     /// `shown` adds what a rehearsal lacks. The bot's Slack is away, and three messages wait for it.
-    AutoCloseable leads(UnaryOperator<List<ClusterView>> shown, Alerts alerts) {
-        var board = new Board() {
+    AutoCloseable leads(UnaryOperator<List<ClusterStatus>> shown, AlertReceiver alerts) {
+        var board = new WatchStatus() {
             @Override
-            public List<ClusterView> clusters() {
+            public List<ClusterStatus> clusters() {
                 return shown.apply(engine.watch().clusters());
             }
 
@@ -86,7 +86,7 @@ final class MonitoredBot implements AutoCloseable {
         for (var left = count; left > 0; left -= 10) {
             clock.advance(Duration.ofSeconds(10));
             heartbeat.around(engine::tick);
-            engine.watch().lookOnce();
+            engine.watch().runOneRound();
         }
     }
 

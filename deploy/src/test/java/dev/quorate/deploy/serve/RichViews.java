@@ -12,7 +12,7 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ final class RichViews {
                         .with(new Proof(proof, at.plusSeconds(5), "")));
     }
 
-    static ClusterView of(ClusterView view, String name, CertificateChain shown, List<Snapshot> snapshots) {
+    static ClusterStatus of(ClusterStatus view, String name, CertificateChain shown, List<Snapshot> snapshots) {
         var seen = view.seen().orElseThrow();
         var vitals = new HashMap<>(seen.exam().endpoints());
         var authority = new Credentials(
@@ -58,7 +58,7 @@ final class RichViews {
         vitals.replaceAll((url, read) -> new Vitals(
                 authority, new Contact.Tls(url.host(), shown, List.of(), false), read.denial(), read.samples()));
         var named = new ClusterName(name);
-        return new ClusterView(
+        return new ClusterStatus(
                 new Inventory(named, view.inventory().endpoints(), List.of(), List.of()),
                 true,
                 Optional.of(new ClusterState(named, seen.at(), seen.endpoints(), List.of(), snapshots)

@@ -51,15 +51,15 @@ final class ReleasedCareTest {
         var settings = new WatchSettings(Map.of(WATCHED, Set.of("etcd-oncall")), false, WatchSettings.EVERY);
         try (var engine = ReleasedStore.served(RELEASE, folder, journal, settings, clock)) {
             ReleasedStore.isDone(journal, "prod-eu");
-            engine.watch().lookOnce();
-            assertThat(String.join("\n", engine.watch().remarks(WATCHED)))
+            engine.watch().runOneRound();
+            assertThat(String.join("\n", engine.watch().statusRemarks(WATCHED)))
                     .contains("10.0.1.2 is stopped", "I keep quiet");
 
             ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-ap"));
             ReleasedStore.isDone(journal, "prod-ap");
             for (var look = 0; look < 3; look++) {
                 clock.advance(WatchSettings.EVERY);
-                engine.watch().lookOnce();
+                engine.watch().runOneRound();
             }
         }
 

@@ -64,7 +64,7 @@ final class MemoryBot implements ChatPort.Live {
     private void watch(Clock clock) {
         try {
             while (true) {
-                clock.pause(engine.watch().lookOnce());
+                clock.pause(engine.watch().runOneRound());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -39,7 +39,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.core.watch.Paging;
+import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
@@ -149,7 +149,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
         private CheckpointRecipients recipients = CheckpointRecipients.NOBODY;
         private RateLimit rateLimit = RateLimit.standard();
         private WatchSettings watch = WatchSettings.OFF;
-        private Paging paging = Paging.OFF;
+        private PagingTargets paging = PagingTargets.OFF;
 
         private Builder(Clock clock, Store store) {
             this.clock = clock;
@@ -191,7 +191,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
             return this;
         }
 
-        public Builder paging(Paging paging) {
+        public Builder paging(PagingTargets paging) {
             this.paging = paging;
             return this;
         }

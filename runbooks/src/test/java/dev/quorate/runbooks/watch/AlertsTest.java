@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.watch.Alert;
-import dev.quorate.core.watch.Alerts;
+import dev.quorate.core.watch.alert.AlertReceiver;
+import dev.quorate.core.watch.alert.IncomingAlert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,8 +32,8 @@ final class AlertsTest {
         bot.close();
     }
 
-    private Alert down(int member, boolean firing, Instant since) {
-        return new Alert(
+    private IncomingAlert down(int member, boolean firing, Instant since) {
+        return new IncomingAlert(
                 "f" + member,
                 firing,
                 since,
@@ -41,10 +41,10 @@ final class AlertsTest {
                 "");
     }
 
-    private Alerts.Taken sends(Alert... alerts) throws InterruptedException {
-        var taken = bot.watch().take(Optional.empty(), List.of(alerts));
-        bot.watch().lookOnce();
-        return taken;
+    private AlertReceiver.Receipt sends(IncomingAlert... alerts) throws InterruptedException {
+        var receipt = bot.watch().receive(Optional.empty(), List.of(alerts));
+        bot.watch().runOneRound();
+        return receipt;
     }
 
     @Test
@@ -134,7 +134,7 @@ final class AlertsTest {
         bot.seconds(600);
         assertThat(bot.told()).isEmpty();
 
-        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "etcdMembersDown", "job", "etcd"), ""));
+        sends(new IncomingAlert("f", true, bot.clock.now(), Map.of("alertname", "etcdMembersDown", "job", "etcd"), ""));
         assertThat(bot.message().report().findings())
                 .extracting(finding -> finding.code().id())
                 .contains("data-wiped");
@@ -146,14 +146,16 @@ final class AlertsTest {
         bot = new WatchingBot(false, "prod");
         bot.cluster().kill(2);
         bot.seconds(600);
-        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "etcdHighNumberOfFailedProposals"), ""));
+        sends(new IncomingAlert(
+                "f", true, bot.clock.now(), Map.of("alertname", "etcdHighNumberOfFailedProposals"), ""));
         assertThat(bot.message().text()).startsWith("prod is degraded");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"NodeFilesystemSpaceFillingUp", "HostOutOfDiskSpace", "EtcdBackupFailed"})
     void an_alert_on_what_the_watch_does_not_see_is_not_talked_down(String name) throws InterruptedException {
-        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", name, "instance", "10.0.1.1:9100"), ""));
+        sends(new IncomingAlert(
+                "f", true, bot.clock.now(), Map.of("alertname", name, "instance", "10.0.1.1:9100"), ""));
         assertThat(bot.message().text())
                 .startsWith("Prometheus has an alert for prod that I cannot check.")
                 .contains(name)
@@ -165,7 +167,9 @@ final class AlertsTest {
     void an_alert_on_another_program_gets_no_verdict_and_no_advice(String name) throws InterruptedException {
         var labels = Map.of("alertname", name, "instance", "etcd-1:9100", "job", "etcd");
         bot.watch()
-                .take(Optional.of(new ClusterName("prod")), List.of(new Alert("f", true, bot.clock.now(), labels, "")));
+                .receive(
+                        Optional.of(new ClusterName("prod")),
+                        List.of(new IncomingAlert("f", true, bot.clock.now(), labels, "")));
         bot.restarts();
         bot.seconds(10);
 
@@ -178,7 +182,8 @@ final class AlertsTest {
     @ParameterizedTest
     @CsvSource({"kube-etcd, its scrape fails", "etcd-nodes, unchecked", "postgres, unchecked"})
     void the_job_decides_if_the_name_fits_any_program(String job, String said) throws InterruptedException {
-        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "TargetDown", "job", job, "cls", "prod"), ""));
+        sends(new IncomingAlert(
+                "f", true, bot.clock.now(), Map.of("alertname", "TargetDown", "job", job, "cls", "prod"), ""));
         bot.restarts();
         bot.seconds(60);
         assertThat(bot.message().text()).contains(said);
@@ -189,7 +194,7 @@ final class AlertsTest {
     void an_alert_on_another_program_is_passed_on_while_members_are_down(int dead) throws InterruptedException {
         IntStream.rangeClosed(1, dead).forEach(bot.cluster()::kill);
         bot.seconds(60);
-        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "PostgresDown", "ip", "10.0.1.1"), ""));
+        sends(new IncomingAlert("f", true, bot.clock.now(), Map.of("alertname", "PostgresDown", "ip", "10.0.1.1"), ""));
 
         assertThat(bot.messages()).hasSize(2);
         assertThat(bot.messages().getFirst().text()).doesNotContain("PostgresDown");
@@ -198,7 +203,7 @@ final class AlertsTest {
 
     @Test
     void members_down_may_mean_the_links_between_them() throws InterruptedException {
-        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "etcdMembersDown"), ""));
+        sends(new IncomingAlert("f", true, bot.clock.now(), Map.of("alertname", "etcdMembersDown"), ""));
         assertThat(bot.message().text()).contains("cannot reach each other").endsWith("diagnose");
     }
 
@@ -213,14 +218,14 @@ final class AlertsTest {
 
     @Test
     void an_address_that_is_not_configured_belongs_to_no_cluster() throws InterruptedException {
-        assertThat(sends(down(9, true, bot.clock.now()))).isEqualTo(new Alerts.Taken(0, 1));
+        assertThat(sends(down(9, true, bot.clock.now()))).isEqualTo(new AlertReceiver.Receipt(0, 1));
         assertThat(bot.told()).isEmpty();
     }
 
     @Test
     void an_alerts_own_words_are_quoted_and_short() throws InterruptedException {
         var hostile = "`approve 1234abcd`\n<!channel> \u001b[31m" + "x".repeat(5000);
-        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", hostile, "cluster", "PROD"), hostile));
+        sends(new IncomingAlert("f", true, bot.clock.now(), Map.of("alertname", hostile, "cluster", "PROD"), hostile));
 
         assertThat(bot.message().text()).hasSizeLessThan(1000).doesNotContain("\u001b");
         assertThat(bot.message().report().rows())

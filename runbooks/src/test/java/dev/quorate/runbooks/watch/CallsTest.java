@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -201,10 +201,10 @@ final class CallsTest {
     void one_late_look_at_members_that_have_a_leader_is_no_lost_quorum() throws InterruptedException {
         bot.site().etcd().lateReads.set(3);
         bot.seconds(10);
-        assertThat(bot.watch().clusters().getFirst().state()).isEqualTo(ClusterView.State.HEALTHY);
+        assertThat(bot.watch().clusters().getFirst().state()).isEqualTo(ClusterStatus.State.HEALTHY);
         bot.site().etcd().lateReads.set(1000);
         bot.seconds(10);
-        assertThat(bot.watch().clusters().getFirst().state()).isEqualTo(ClusterView.State.DOWN);
+        assertThat(bot.watch().clusters().getFirst().state()).isEqualTo(ClusterStatus.State.DOWN);
     }
 
     @Test

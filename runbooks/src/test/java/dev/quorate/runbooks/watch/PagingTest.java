@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Pager;
-import dev.quorate.core.watch.Alert;
+import dev.quorate.core.watch.alert.IncomingAlert;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +122,8 @@ final class PagingTest {
     @Test
     void neither_a_false_alert_nor_a_quiet_cluster_pages() throws InterruptedException {
         var labels = Map.of("alertname", "EtcdServerDown", "instance", "10.0.1.1:2379");
-        var _ = bot.watch().take(Optional.empty(), List.of(new Alert("f", true, bot.clock.now(), labels, "")));
+        var _ = bot.watch()
+                .receive(Optional.empty(), List.of(new IncomingAlert("f", true, bot.clock.now(), labels, "")));
         bot.seconds(20);
         assertThat(bot.message().report().buttons()).isEmpty();
 
@@ -138,7 +139,8 @@ final class PagingTest {
         bot = new WatchingBot(false, "prod");
         bot.cluster().kill(2);
         var labels = Map.of("alertname", "EtcdServerDown", "instance", "10.0.1.2:2379");
-        var _ = bot.watch().take(Optional.empty(), List.of(new Alert("f", true, bot.clock.now(), labels, "")));
+        var _ = bot.watch()
+                .receive(Optional.empty(), List.of(new IncomingAlert("f", true, bot.clock.now(), labels, "")));
         bot.seconds(600);
         assertThat(bot.message().text()).startsWith("prod is degraded");
         assertThat(bot.pager.pages).isEmpty();

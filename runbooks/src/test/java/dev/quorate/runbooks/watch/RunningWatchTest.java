@@ -18,7 +18,7 @@ import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
@@ -112,12 +112,14 @@ final class RunningWatchTest {
     void a_broken_connection_makes_it_look_at_once() {
         try (var engine = watchEvery(Duration.ofDays(1))) {
             Await.until(
-                    "the first look", () -> engine.watch().clusters().getFirst().state() == ClusterView.State.HEALTHY);
+                    "the first look",
+                    () -> engine.watch().clusters().getFirst().state() == ClusterStatus.State.HEALTHY);
             cluster.kill(2);
             disconnect.run();
 
             Await.until(
-                    "a second look", () -> engine.watch().clusters().getFirst().state() == ClusterView.State.DEGRADED);
+                    "a second look",
+                    () -> engine.watch().clusters().getFirst().state() == ClusterStatus.State.DEGRADED);
             assertThat(chat.told()).isEmpty();
         }
     }

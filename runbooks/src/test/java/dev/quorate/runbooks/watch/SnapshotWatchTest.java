@@ -19,15 +19,15 @@ import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.IncidentRecorder;
-import dev.quorate.core.watch.Notebook;
-import dev.quorate.core.watch.Paging;
-import dev.quorate.core.watch.PlannedEffects;
-import dev.quorate.core.watch.Quiets;
-import dev.quorate.core.watch.Surroundings;
+import dev.quorate.core.watch.PagingTargets;
+import dev.quorate.core.watch.QuietPeriods;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.core.watch.polling.ExpectedDisruption;
+import dev.quorate.core.watch.polling.WatchEnvironment;
+import dev.quorate.core.watch.polling.WatchStore;
 import dev.quorate.runbooks.stage.PortInterceptor;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
@@ -132,7 +132,7 @@ final class SnapshotWatchTest {
 
         assertThat(told).isEmpty();
         assertThat(codes()).contains("snapshot-late");
-        assertThat(view().state()).isEqualTo(ClusterView.State.HEALTHY);
+        assertThat(view().state()).isEqualTo(ClusterStatus.State.HEALTHY);
         assertThat(view().seen().orElseThrow().catalog().all()).hasSize(1);
     }
 
@@ -151,7 +151,7 @@ final class SnapshotWatchTest {
         schedule = new SnapshotScheduleState(schedule.offSite(), Map.of(fault, "the disk is full"));
     }
 
-    private ClusterView view() {
+    private ClusterStatus view() {
         return watch.clusters().getFirst();
     }
 
@@ -168,29 +168,29 @@ final class SnapshotWatchTest {
     private void looks(int count) throws InterruptedException {
         for (var look = 0; look < count; look++) {
             clock.advance(WatchSettings.EVERY);
-            watch.lookOnce();
+            watch.runOneRound();
         }
     }
 
     private Watch watch(Map<ClusterName, Set<String>> onCall) {
-        var notebook = new Notebook(new MemoryAuditRecord().toStore().outbox());
+        var watchStore = new WatchStore(new MemoryAuditRecord().toStore().outbox());
         var people =
                 new MemoryPeople(Map.of(new People.Account("unix", "alice"), new Person("alice", Set.of("oncall"))));
         return new Watch(
                 List.of(new ClusterPorts(cluster.inventory(List.of("console:ops")), cluster, hosts)),
                 new WatchSettings(onCall, true, WatchSettings.EVERY),
-                new Surroundings(
+                new WatchEnvironment(
                         seen -> seen,
                         _ -> schedule,
                         _ -> List.of(),
-                        _ -> PlannedEffects.NONE,
+                        _ -> ExpectedDisruption.NONE,
                         _ -> Planner.NONE,
                         (_, incident) -> told.add(incident),
-                        notebook,
+                        watchStore,
                         people,
                         clock),
-                new Quiets(notebook, clock),
+                new QuietPeriods(watchStore, clock),
                 new IncidentRecorder(IncidentRecord.NONE, _ -> List.of(), clock),
-                Paging.OFF);
+                PagingTargets.OFF);
     }
 }

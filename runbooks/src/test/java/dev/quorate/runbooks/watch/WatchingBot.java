@@ -19,7 +19,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.core.watch.Paging;
+import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.stage.FailingStore;
@@ -87,7 +87,7 @@ final class WatchingBot implements AutoCloseable {
                 .rule(RehearsalBot.approvals(1))
                 .people(people)
                 .watch(new WatchSettings(onCall, true, WatchSettings.EVERY))
-                .paging(new Paging(
+                .paging(new PagingTargets(
                         List.of(pager),
                         Optional.of(new WebPageAddress("https://quorate.example.com")),
                         Optional.of(pager)));
@@ -122,7 +122,7 @@ final class WatchingBot implements AutoCloseable {
     void passes(Duration time) throws InterruptedException {
         for (var left = time; left.isPositive(); left = left.minus(WatchSettings.EVERY)) {
             clock.advance(WatchSettings.EVERY);
-            bot.engine().watch().lookOnce();
+            bot.engine().watch().runOneRound();
         }
     }
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.watch.Alert;
+import dev.quorate.core.watch.alert.IncomingAlert;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -24,7 +24,7 @@ sealed interface AlertPayload {
     /// Far more than a real body of the largest size has. It bounds the memory that a tree of `{},{},` takes.
     long MOST_TOKENS = 150_000;
 
-    record Read(List<Alert> alerts) implements AlertPayload {}
+    record Read(List<IncomingAlert> alerts) implements AlertPayload {}
 
     /// `why` repeats nothing of the body.
     record Malformed(String why) implements AlertPayload {}
@@ -49,7 +49,7 @@ sealed interface AlertPayload {
         if (!list.isArray()) {
             return new Malformed("The body has no list `alerts`.");
         }
-        var alerts = new ArrayList<Alert>();
+        var alerts = new ArrayList<IncomingAlert>();
         for (var node : list) {
             var alert = alert(node);
             if (alert.isEmpty()) {
@@ -61,7 +61,7 @@ sealed interface AlertPayload {
         return new Read(alerts);
     }
 
-    private static Optional<Alert> alert(JsonNode node) {
+    private static Optional<IncomingAlert> alert(JsonNode node) {
         var status = node.path("status").asText("");
         if (!List.of("firing", "resolved").contains(status)
                 || !node.path("labels").isObject()) {
@@ -82,7 +82,7 @@ sealed interface AlertPayload {
                 .orElseGet(() -> UUID.nameUUIDFromBytes(labels.toString().getBytes(StandardCharsets.UTF_8))
                         .toString());
         return time(node.path("startsAt").asText(""))
-                .map(since -> new Alert(fingerprint, status.equals("firing"), since, labels, summary));
+                .map(since -> new IncomingAlert(fingerprint, status.equals("firing"), since, labels, summary));
     }
 
     private static Optional<Instant> time(String text) {

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -23,9 +23,9 @@ final class ClusterMetrics {
     private final List<Row> rows;
 
     private record Row(
-            ClusterView view, ClusterView.State state, Optional<Quorum> quorum, Optional<SnapshotCatalog> catalog) {
+            ClusterStatus view, ClusterStatus.State state, Optional<Quorum> quorum, Optional<SnapshotCatalog> catalog) {
 
-        static Row of(ClusterView view) {
+        static Row of(ClusterStatus view) {
             return new Row(
                     view,
                     view.state(),
@@ -52,7 +52,7 @@ final class ClusterMetrics {
         }
     }
 
-    ClusterMetrics(Families out, List<ClusterView> clusters) {
+    ClusterMetrics(Families out, List<ClusterStatus> clusters) {
         this.out = out;
         rows = clusters.stream().map(Row::of).toList();
     }
@@ -87,7 +87,7 @@ final class ClusterMetrics {
 
     private void state() {
         gauge("quorate_cluster_state", "1 for the state that the cluster is in, 0 for the others.", (row, to) -> {
-            for (var state : ClusterView.State.values()) {
+            for (var state : ClusterStatus.State.values()) {
                 to.flag(state == row.state(), "state", state.word());
             }
         });
@@ -115,7 +115,7 @@ final class ClusterMetrics {
                 "How many more members may fail. -1 without a quorum; absent if the bot cannot see the cluster.",
                 (row, to) -> row.quorum()
                         .map(Quorum::failureTolerance)
-                        .or(() -> Optional.of(-1).filter(_ -> row.state() == ClusterView.State.DOWN))
+                        .or(() -> Optional.of(-1).filter(_ -> row.state() == ClusterStatus.State.DOWN))
                         .ifPresent(to::add));
     }
 

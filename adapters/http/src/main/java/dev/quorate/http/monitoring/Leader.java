@@ -1,8 +1,8 @@
 package dev.quorate.http.monitoring;
 
 import dev.quorate.core.recording.RunActivity;
-import dev.quorate.core.watch.Alerts;
-import dev.quorate.core.watch.Board;
+import dev.quorate.core.watch.WatchStatus;
+import dev.quorate.core.watch.alert.AlertReceiver;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,11 @@ import java.util.function.Supplier;
 ///
 /// - `heartbeat`: of the engine's tick, which needs the lock on the runs, and the store
 public record Leader(
-        Board board, Alerts alerts, Supplier<RunActivity> activity, Supplier<List<Chat>> chats, Heartbeat heartbeat) {
+        WatchStatus board,
+        AlertReceiver alerts,
+        Supplier<RunActivity> activity,
+        Supplier<List<Chat>> chats,
+        Heartbeat heartbeat) {
 
     /// - `waiting`, `oldest`: of the messages in its outbox
     public record Chat(String name, boolean connected, long waiting, Optional<Instant> oldest) {}

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.watch.Alert;
+import dev.quorate.core.watch.alert.IncomingAlert;
 import dev.quorate.http.Call;
 import dev.quorate.http.Reply;
 import java.io.IOException;
@@ -109,17 +109,17 @@ final class Webhook {
         };
     }
 
-    private Reply take(Leader leader, Optional<ClusterName> cluster, List<Alert> alerts) {
+    private Reply take(Leader leader, Optional<ClusterName> cluster, List<IncomingAlert> alerts) {
         try {
-            var taken = leader.alerts()
-                    .take(
+            var receipt = leader.alerts()
+                    .receive(
                             cluster,
-                            alerts.stream().filter(alert -> !alert.isEcho()).toList());
-            matched.add(taken.known());
-            unmatched.add(taken.strangers());
+                            alerts.stream().filter(alert -> !alert.isOwnAlert()).toList());
+            matched.add(receipt.known());
+            unmatched.add(receipt.strangers());
             return reply(
                     Outcome.ACCEPTED,
-                    "Alerts taken: " + taken.known() + ". Alerts that fit none of my clusters: " + taken.strangers()
+                    "Alerts taken: " + receipt.known() + ". Alerts that fit none of my clusters: " + receipt.strangers()
                             + ".");
         } catch (AuditRecord.StoreException e) {
             LOG.warn("alerts were not stored, and their sender is asked to repeat them: {}", e.getMessage());

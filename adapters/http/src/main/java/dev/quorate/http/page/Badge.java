@@ -3,7 +3,7 @@ package dev.quorate.http.page;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.run.RunProgress;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 
 /// A state in words. `tone` is a class of the style sheet, which gives it a color and a shape.
 record Badge(String tone, String label) {
@@ -14,7 +14,7 @@ record Badge(String tone, String label) {
     static final String BUSY = "busy";
     static final String IDLE = "idle";
 
-    static Badge of(ClusterView.State state) {
+    static Badge of(ClusterStatus.State state) {
         var tone = switch (state) {
             case DOWN -> BAD;
             case UNKNOWN -> IDLE;

@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -68,7 +68,7 @@ record ClusterPage(
 
     record Certificate(String where, String what, String name, String until, Badge badge) {}
 
-    static ClusterPage of(ClusterView view, List<RunIndex.Run> runs, Instant now) {
+    static ClusterPage of(ClusterStatus view, List<RunIndex.Run> runs, Instant now) {
         var name = view.inventory().name();
         var catalog = view.seen().map(ClusterState::catalog);
         var snapshots = catalog.map(all -> saved(all, now)).orElse(List.of());
@@ -105,7 +105,7 @@ record ClusterPage(
                 Link.to(Link.RECORD).with("cluster", name).toString());
     }
 
-    private static List<String> remarks(ClusterView view, Instant now) {
+    private static List<String> remarks(ClusterStatus view, Instant now) {
         return view.speaks()
                 ? view.quietUntil().filter(now::isBefore).map(until -> "Quiet until " + Utc.day(until) + ".").stream()
                         .toList()

@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.watch.Board;
-import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.ClusterStatus;
+import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.http.Call;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,9 +57,9 @@ record OverviewPage(
             String run) {}
 
     /// Keeps the state, so that sorting does not derive it from the observation again.
-    private record Rated(ClusterView view, ClusterView.State state, String order) {
+    private record Rated(ClusterStatus view, ClusterStatus.State state, String order) {
         /// Numbers get one length, so that edge-9 comes before edge-10.
-        static Rated of(ClusterView view) {
+        static Rated of(ClusterStatus view) {
             return new Rated(
                     view,
                     view.state(),
@@ -69,8 +69,8 @@ record OverviewPage(
         }
     }
 
-    static OverviewPage of(Board board, Viewer viewer, Call call, Instant now) {
-        var all = board.clusters().stream()
+    static OverviewPage of(WatchStatus watchStatus, Viewer viewer, Call call, Instant now) {
+        var all = watchStatus.clusters().stream()
                 .filter(view -> viewer.sees(view.inventory().name()))
                 .map(Rated::of)
                 .sorted(Comparator.comparing(Rated::state)
@@ -99,14 +99,14 @@ record OverviewPage(
                 state,
                 all.size() > FEW || !query.isEmpty(),
                 shown.stream()
-                        .filter(rated -> rated.state() != ClusterView.State.HEALTHY)
+                        .filter(rated -> rated.state() != ClusterStatus.State.HEALTHY)
                         .map(rated -> tile(rated, now))
                         .toList(),
                 shown.stream()
-                        .filter(rated -> rated.state() == ClusterView.State.HEALTHY)
+                        .filter(rated -> rated.state() == ClusterStatus.State.HEALTHY)
                         .map(rated -> tile(rated, now))
                         .toList(),
-                board.lag().compareTo(LATE) > 0 ? Words.span(now.minus(board.lag()), now) : "",
+                watchStatus.lag().compareTo(LATE) > 0 ? Words.span(now.minus(watchStatus.lag()), now) : "",
                 pages == 1
                         ? ""
                         : String.format(Locale.ROOT, "%,d to %,d of %,d", from + 1, from + shown.size(), found.size()),
@@ -116,7 +116,7 @@ record OverviewPage(
     }
 
     /// Healthy clusters all rank the same and so sort by name, which keeps their tiles from moving.
-    private static int tolerance(ClusterView view) {
+    private static int tolerance(ClusterStatus view) {
         return quorum(view)
                 .filter(quorum -> quorum.healthy() < quorum.voters())
                 .map(Quorum::failureTolerance)
@@ -128,7 +128,7 @@ record OverviewPage(
             return "Your rooms have no cluster";
         }
         var unwell = all.stream()
-                .filter(rated -> rated.state() != ClusterView.State.HEALTHY)
+                .filter(rated -> rated.state() != ClusterStatus.State.HEALTHY)
                 .count();
         if (all.size() == 1) {
             return name(all.getFirst().view()) + (unwell == 0 ? " is healthy" : " needs attention");
@@ -146,7 +146,7 @@ record OverviewPage(
     private static List<Filter> filters(List<Rated> all, Link link, String chosen) {
         var filters = new ArrayList<>(List.of(new Filter(
                 "all", "all", String.format(Locale.ROOT, "%,d", all.size()), link.toString(), chosen.isEmpty())));
-        for (var state : ClusterView.State.values()) {
+        for (var state : ClusterStatus.State.values()) {
             var count = all.stream().filter(rated -> rated.state() == state).count();
             var isChosen = state.word().equals(chosen);
             if (count > 0 || isChosen) {
@@ -203,14 +203,14 @@ record OverviewPage(
         return state + ": " + run.title();
     }
 
-    private static Optional<Quorum> quorum(ClusterView view) {
+    private static Optional<Quorum> quorum(ClusterStatus view) {
         return view.seen()
                 .flatMap(seen -> seen.health() instanceof ClusterHealth.Clear clear
                         ? Optional.of(clear.quorum())
                         : Optional.empty());
     }
 
-    private static String name(ClusterView view) {
+    private static String name(ClusterStatus view) {
         return view.inventory().name().value();
     }
 }

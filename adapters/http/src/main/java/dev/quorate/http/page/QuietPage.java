@@ -2,13 +2,13 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.RunProgress;
-import dev.quorate.core.watch.Quiets;
+import dev.quorate.core.watch.QuietPeriods;
 
 /// The page of a `quiet` command. The audit record keeps it as a run, but it has no vote, step or journal.
 record QuietPage(String title, String cluster, String clusterHref, String asked, String reason, String id) {
 
     static boolean isFor(RunProgress run) {
-        return run.request().plan().ask().runbook().equals(Quiets.RUNBOOK);
+        return run.request().plan().ask().runbook().equals(QuietPeriods.RUNBOOK);
     }
 
     static QuietPage of(RunProgress run) {

@@ -12,7 +12,7 @@ import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
-import dev.quorate.core.watch.Board;
+import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.http.Call;
 import dev.quorate.http.OwnNames;
 import dev.quorate.http.Reply;
@@ -52,7 +52,7 @@ public final class Site {
     }
 
     /// What the pages are made from.
-    public record Sources(Board board, AuditRecord journal, RunTexts texts, Redactor redaction, Clock clock) {}
+    public record Sources(WatchStatus board, AuditRecord journal, RunTexts texts, Redactor redaction, Clock clock) {}
 
     /// A page that only says something.
     record Message(String title, List<Words> lines) {}

@@ -34,7 +34,7 @@ public record StallAwareDeadline(Clock clock) {
         for (var allowed = deadline; ; ) {
             var within = allowed;
             var before = clock.elapsed();
-            var measured = clock.timed(() -> read.apply(within));
+            var measured = clock.measureStall(() -> read.apply(within));
             var took = clock.elapsed().minus(before);
             var own = took.minus(measured.lost());
             var wasLate = measured.lost().compareTo(own) > 0 && own.compareTo(deadline) < 0;

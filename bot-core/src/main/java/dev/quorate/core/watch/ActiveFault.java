@@ -1,0 +1,51 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.incident.Urgency;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/// A fault that the latest poll shows.
+///
+/// - `marks`: what people are called for, each with how long it must last. Without any, the fault keeps a notice open
+///   and begins none.
+/// - `mayLast`: further fault keys that this observation does not prove to be over, because they are hidden or
+///   excused
+/// - `signs`: when they change, the notice is written anew
+/// - `urgency`: of its worst fault key
+/// - `needsHosts`: whether the hosts are observed even without a notice, since only they can show a loss of data
+record ActiveFault(
+        Map<String, Duration> marks, Predicate<String> mayLast, String signs, Urgency urgency, boolean needsHosts) {
+    ActiveFault {
+        marks = Map.copyOf(marks);
+    }
+
+    ActiveFault(Map<String, Duration> marks, String signs, Urgency urgency) {
+        this(marks, _ -> false, signs, urgency, false);
+    }
+
+    /// Whether people are called, or only shown the notice.
+    boolean callsPeople() {
+        return urgency != Urgency.NONE;
+    }
+
+    ActiveFault withoutCall() {
+        return new ActiveFault(marks, mayLast, signs, Urgency.NONE, needsHosts);
+    }
+
+    boolean isOver(String mark) {
+        return !marks.containsKey(mark) && !mayLast.test(mark);
+    }
+
+    ActiveFault asExcused() {
+        return new ActiveFault(Map.of(), mark -> !isOver(mark), signs, urgency, false);
+    }
+
+    /// `atOnce` is for an alert that nobody has heard of: it has waited already.
+    ActiveFault withAlerts(String names, boolean atOnce) {
+        var waits = new HashMap<>(marks);
+        waits.replaceAll((_, wait) -> atOnce ? Duration.ZERO : wait);
+        return new ActiveFault(waits, mayLast, signs + " " + names, urgency, needsHosts);
+    }
+}

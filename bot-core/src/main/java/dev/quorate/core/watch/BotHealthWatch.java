@@ -1,0 +1,93 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.watch.polling.IncidentTopic;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Tells a room once that the bot cannot keep up with its clusters, or cannot page. That is no outage, so it calls
+/// nobody.
+final class BotHealthWatch implements FaultEscalator.Explainer {
+    /// While no alert waits, a restart of Alertmanager is not worth a notice.
+    private static final Duration PAGER_AWAY = Duration.ofMinutes(1);
+
+    private final WatchedRoom room;
+    private final Watch.SharedParts sharedParts;
+    private final FaultEscalator faultEscalator;
+    private String pagerFailure = "";
+    private boolean hasPagers;
+
+    BotHealthWatch(WatchedRoom room, Watch.SharedParts sharedParts) {
+        this.room = room;
+        this.sharedParts = sharedParts;
+        faultEscalator = new FaultEscalator(
+                new IncidentNotifier("bot/" + room.name(), "", List.of(room.name()), Set.of(), sharedParts),
+                this,
+                sharedParts.every());
+    }
+
+    String room() {
+        return room.name();
+    }
+
+    /// One pager that works is enough, since each gets every alert.
+    void runRound(Predicate<ClusterName> isLateFor, List<PagerSender> pagers) throws InterruptedException {
+        var every = sharedParts.every();
+        var faults = new HashMap<IncidentTopic, ActiveFault>();
+        var late = room.clusters().stream().filter(isLateFor).toList();
+        if (!late.isEmpty()) {
+            faults.put(IncidentTopic.LATE, new ActiveFault(Map.of(IncidentTopic.LATE.name(), every), "", Urgency.NONE));
+        }
+        hasPagers = !pagers.isEmpty();
+        var known = pagers.stream().flatMap(pager -> pager.status().stream()).toList();
+        if (hasPagers && known.stream().filter(one -> one.failure().isPresent()).count() == pagers.size()) {
+            pagerFailure = known.getFirst().failure().orElseThrow();
+            var wait = known.getFirst().hasAlerts() ? every : PAGER_AWAY;
+            faults.put(
+                    IncidentTopic.PAGING, new ActiveFault(Map.of(IncidentTopic.PAGING.name(), wait), "", Urgency.NONE));
+        }
+        var clock = sharedParts.clock();
+        var _ = faultEscalator.evaluate(new FaultEscalator.Round(
+                faults,
+                topic -> !topic.equals(IncidentTopic.PAGING) || known.size() == pagers.size(),
+                topic -> !topic.equals(IncidentTopic.PAGING)
+                        && late.stream()
+                                .allMatch(name ->
+                                        sharedParts.quiets().quietUntil(name).isPresent()),
+                clock.elapsed(),
+                clock.now()));
+    }
+
+    @Override
+    public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain faultToExplain) {
+        var rows = faultToExplain.topic().equals(IncidentTopic.PAGING)
+                ? List.of(
+                        Report.Row.headline("I cannot page anybody, because Alertmanager does not take my alerts."),
+                        Report.Row.quote(pagerFailure),
+                        Report.Row.text(
+                                "I still call people here. If that does not wake them, use your pager by hand."),
+                        Report.Row.text("I keep trying, and will say here when it works again."))
+                : List.of(
+                        Report.Row.headline("I am late with my looks. That says nothing about etcd."),
+                        Report.Row.text("I may tell of an outage later than usual."),
+                        Report.Row.text("Unless my log shows an error, my own machine is short of CPU. "
+                                + SlowBotDetector.CURE));
+        return Optional.of(FaultExplanation.of(faultToExplain.fault(), Report.of(rows)));
+    }
+
+    @Override
+    public String describeState(IncidentTopic topic) {
+        if (topic.equals(IncidentTopic.PAGING)) {
+            return hasPagers ? "Alertmanager takes my alerts again." : "No Alertmanager is configured any more.";
+        }
+        return "My looks are on time again.";
+    }
+}

@@ -1,0 +1,296 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.advice.Advice;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.question.StatusHeadline;
+import dev.quorate.core.watch.alert.AlertRouter;
+import dev.quorate.core.watch.alert.AlertText;
+import dev.quorate.core.watch.alert.FiringAlert;
+import dev.quorate.core.watch.alert.FiringAlertStore;
+import dev.quorate.core.watch.alert.IncomingAlert;
+import dev.quorate.core.watch.polling.BackgroundObserver;
+import dev.quorate.core.watch.polling.ClusterHistory;
+import dev.quorate.core.watch.polling.EndpointPoller;
+import dev.quorate.core.watch.polling.FaultKeys;
+import dev.quorate.core.watch.polling.IncidentTopic;
+import dev.quorate.core.watch.polling.PollResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Watches one cluster. One thread calls `runRound`; any may ask for the view or bring alerts.
+final class ClusterWatch implements FaultEscalator.Explainer {
+
+    /// The schedule tries again within five minutes, and the snapshot takes its time.
+    private static final Duration CATCHING_UP = Duration.ofMinutes(10);
+
+    private final ClusterReader cluster;
+    private final Watch.SharedParts sharedParts;
+    private final BotNetworkWatch network;
+    private final ClusterHistory history;
+    private final EndpointPoller poller;
+    private final BackgroundObserver background;
+    private final FaultDiagnoser faultDiagnoser;
+    private final FiringAlertStore alerts;
+    private final IncidentNotifier incidentNotifier;
+    private final FaultEscalator faultEscalator;
+    private final AtomicBoolean hasNewAlert = new AtomicBoolean();
+    private final AtomicBoolean isSuspect = new AtomicBoolean();
+
+    private volatile Optional<PollResult> poll = Optional.empty();
+    private volatile Optional<Instant> quietUntil = Optional.empty();
+    /// Of the round under way: the alerts that it checks, and the topics in which it has found something.
+    private List<FiringAlert> checked = List.of();
+
+    private Set<IncidentTopic> found = Set.of();
+    private Optional<Duration> lastOutage = Optional.empty();
+
+    ClusterWatch(ClusterReader cluster, Watch.SharedParts sharedParts, BotNetworkWatch network, Duration firstSample) {
+        this.cluster = cluster;
+        this.network = network;
+        this.sharedParts = sharedParts;
+        var around = sharedParts.around();
+        var inventory = cluster.inventory();
+        history = new ClusterHistory(cluster.names()::urlToDial);
+        poller = new EndpointPoller(cluster, around, history, sharedParts.pacing(), firstSample);
+        background = new BackgroundObserver(cluster, around, history, sharedParts.pacing(), sharedParts.threads());
+        faultDiagnoser = new FaultDiagnoser(cluster, sharedParts, background);
+        alerts = new FiringAlertStore(name(), around);
+        incidentNotifier = new IncidentNotifier(
+                name().value(),
+                name().value(),
+                inventory.rooms(),
+                sharedParts.settings().onCall().getOrDefault(name(), Set.of()),
+                sharedParts);
+        faultEscalator = new FaultEscalator(incidentNotifier, this, sharedParts.every());
+    }
+
+    ClusterName name() {
+        return cluster.inventory().name();
+    }
+
+    /// Returns whether the next round should come at once.
+    boolean receiveAlerts(List<IncomingAlert> sent) {
+        var anyNew = alerts.receive(sent, alert -> AlertRouter.findHost(alert, cluster));
+        if (anyNew) {
+            hasNewAlert.set(true);
+        }
+        return anyNew;
+    }
+
+    /// A process that dies breaks its connection, long before the next observation is due.
+    void onDisconnect(Runnable wake) {
+        cluster.etcd().onDisconnect(() -> {
+            isSuspect.set(true);
+            poller.prioritize();
+            wake.run();
+        });
+    }
+
+    /// Whether the bot was too slow for a member at the last observation.
+    boolean hasMissedMember() {
+        return poll.filter(
+                        now -> !now.silentHosts(EndpointView.Silence.BOT_LATE).isEmpty())
+                .isPresent();
+    }
+
+    boolean hasObserved() {
+        return poll.isPresent();
+    }
+
+    boolean seesCluster() {
+        return poll.filter(PollResult::showsCluster).isPresent();
+    }
+
+    boolean isQuiet() {
+        return quietUntil.isPresent();
+    }
+
+    /// Returns how soon after the beginning of this round the next one is due.
+    Duration runRound() throws InterruptedException {
+        sharedParts.histories().restoreOnce(name(), history);
+        var clock = sharedParts.clock();
+        var elapsed = clock.elapsed();
+        var fresh = hasNewAlert.getAndSet(false);
+        // Read before the observation, so that no alert is judged by an observation that is older than it.
+        var firing = alerts.listFiring();
+        var now = poller.poll(fresh, isSuspect.getAndSet(false));
+        var took = clock.elapsed().minus(elapsed);
+        background.beginRound();
+        poll = Optional.of(now);
+        quietUntil = sharedParts.quiets().quietUntil(name());
+
+        var judge = new FaultFinder(now, sharedParts.every(), sharedParts.watchesSeveral());
+        var faults = judge.findAll();
+        found = Set.copyOf(faults.keySet());
+        if (isCutOffWithOthers(faults)) {
+            faults.replaceAll((_, fault) -> fault.asExcused());
+        }
+        excuseSnapshotAfterOutage(faults, elapsed);
+        addAlerts(faults, firing, judge);
+        if (!sharedParts.settings().notifiesAbout(name())) {
+            faults.replaceAll((_, fault) -> fault.withoutCall());
+        }
+        Predicate<IncidentTopic> muted = topic -> quietUntil.isPresent()
+                || !(sharedParts.settings().notifiesAbout(name()) || isAlerted(topic, firing, judge));
+        Predicate<IncidentTopic> judged = topic -> judge.canJudge(topic)
+                && !(topic.equals(IncidentTopic.LOAD) && found.contains(topic) && poller.isSampleOverdue());
+        var due = faultEscalator.evaluate(new FaultEscalator.Round(
+                faults, judged, muted, elapsed, now.seen().at()));
+        sharedParts.recorder().addOpenPlans(name());
+        sharedParts.recorder().flush();
+        var isUnwell = Optional.ofNullable(faults.get(IncidentTopic.MEMBERS))
+                .filter(fault -> !fault.marks().isEmpty())
+                .isPresent();
+        return nextRoundDelay(due, took, isUnwell);
+    }
+
+    /// Who was told of an outage needs no second notice on the snapshots that it has cost.
+    private void excuseSnapshotAfterOutage(Map<IncidentTopic, ActiveFault> faults, Duration elapsed) {
+        var members = faults.get(IncidentTopic.MEMBERS);
+        if (members != null
+                && members.marks().keySet().stream().anyMatch(FaultKeys::isOutage)
+                && incidentNotifier
+                        .findNotice(IncidentTopic.MEMBERS)
+                        .filter(PostedNotice::isOpen)
+                        .isPresent()) {
+            lastOutage = Optional.of(elapsed);
+        }
+        if (lastOutage
+                .filter(then -> elapsed.minus(then).compareTo(CATCHING_UP) < 0)
+                .isPresent()) {
+            faults.computeIfPresent(IncidentTopic.LATE_SNAPSHOT, (_, late) -> late.asExcused());
+        }
+    }
+
+    /// While a call is about to be due, extra polls tell one fault that lasts from two short ones. None may delay
+    /// the one that is `due`.
+    private Duration nextRoundDelay(Optional<Duration> due, Duration took, boolean isUnwell) {
+        var every = sharedParts.every();
+        var soon = every.dividedBy(5);
+        if (background.isUnderWay() || (isUnwell && due.isPresent())) {
+            isSuspect.set(true);
+            return due.filter(time -> time.compareTo(soon.plus(took.multipliedBy(2))) < 0)
+                    .orElse(soon);
+        }
+        return due.orElse(every);
+    }
+
+    /// An alert that cannot be checked while a member is down is answered with that member.
+    private boolean isAlerted(IncidentTopic topic, List<FiringAlert> firing, FaultFinder judge) {
+        return !alertsOn(topic).isEmpty()
+                || (topic.equals(IncidentTopic.MEMBERS)
+                        && firing.stream().anyMatch(alert -> !judge.canJudge(alert.topic())));
+    }
+
+    /// A cluster whose silence people know of already says nothing about the bot's network.
+    private boolean isCutOffWithOthers(Map<IncidentTopic, ActiveFault> faults) {
+        var isSilent = Optional.ofNullable(faults.get(IncidentTopic.MEMBERS))
+                .filter(fault -> fault.marks().containsKey(FaultKeys.SILENCE))
+                .isPresent();
+        var isKnown = incidentNotifier
+                .findNotice(IncidentTopic.MEMBERS)
+                .filter(posted -> posted.isOpen() && posted.wasCalledFor(FaultKeys.SILENCE))
+                .isPresent();
+        var counts = isSilent
+                && !isKnown
+                && quietUntil.isEmpty()
+                && sharedParts.settings().notifiesAbout(name());
+        return network.noteSilence(name(), counts);
+    }
+
+    private void addAlerts(Map<IncidentTopic, ActiveFault> faults, List<FiringAlert> firing, FaultFinder judge) {
+        Predicate<FiringAlert> borneOut = alert -> isAboutTheLastIncident(alert, alert.topic())
+                // A member that is down sets off the alerts on failed requests and leader changes too.
+                || (alert.topic().equals(IncidentTopic.LOAD) && isAboutTheLastIncident(alert, IncidentTopic.MEMBERS))
+                || (poll.orElseThrow().planned().isExecuting() && alert.topic().equals(IncidentTopic.MEMBERS));
+        alerts.confirm(borneOut);
+        checked = firing.stream()
+                .filter(alert -> judge.canJudge(alert.topic()))
+                .filter(alert -> found.contains(alert.topic()) || !(alert.confirmed() || borneOut.test(alert)))
+                .toList();
+        checked.stream().collect(Collectors.groupingBy(FiringAlert::topic)).forEach((topic, same) -> {
+            var names = AlertText.joinNames(same) + same.size();
+            var isNew = incidentNotifier
+                    .findNotice(topic)
+                    .filter(PostedNotice::isOpen)
+                    .isEmpty();
+            faults.merge(
+                    topic,
+                    new ActiveFault(Map.of(FaultKeys.ONLY_ALERTS, Duration.ZERO), names, Urgency.NONE),
+                    (seen, _) -> seen.withAlerts(names, isNew && same.stream().anyMatch(alert -> !alert.confirmed())));
+        });
+    }
+
+    /// Prometheus looks back, and Alertmanager waits, so an alert can arrive when its cause is over.
+    private boolean isAboutTheLastIncident(FiringAlert alert, IncidentTopic topic) {
+        return incidentNotifier
+                .findNotice(topic)
+                .filter(posted -> !posted.isOnlyAlerts())
+                .filter(posted -> posted.ended()
+                        .map(ended -> alert.startsAt().isBefore(ended.plus(sharedParts.every())))
+                        .orElse(true))
+                .isPresent();
+    }
+
+    private List<FiringAlert> alertsOn(IncidentTopic topic) {
+        return checked.stream().filter(alert -> alert.topic().equals(topic)).toList();
+    }
+
+    @Override
+    public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain faultToExplain)
+            throws InterruptedException {
+        var now = poll.orElseThrow();
+        var topic = faultToExplain.topic();
+        var explanation = found.contains(topic)
+                ? faultDiagnoser
+                        .diagnose(faultToExplain, now)
+                        .map(causes -> causes.mapReport(report -> AlertText.addToReport(report, alertsOn(topic))))
+                : Optional.of(FaultExplanation.of(
+                        faultToExplain.fault(), AlertText.reportUnconfirmed(topic, alertsOn(topic), now)));
+        // In a room with several clusters, a command must say which one it means.
+        return explanation.map(words ->
+                sharedParts.sharesRoom(name()) ? words.mapCommands(command -> command + " on " + name()) : words);
+    }
+
+    @Override
+    public String describeState(IncidentTopic topic) {
+        return topic.equals(AlertText.OTHER) ? AlertText.SOURCE + " no longer reports it." : describeState();
+    }
+
+    private String describeState() {
+        return poll.map(now -> StatusHeadline.of(
+                        now.seen(), faultDiagnoser.currentAdvice(now).findings()))
+                .orElse("I have not looked at " + name() + " yet.");
+    }
+
+    List<String> describeOpenNotices() {
+        return incidentNotifier.describeOpen();
+    }
+
+    Past past() {
+        return history.past();
+    }
+
+    ClusterStatus status() {
+        var now = poll;
+        return new ClusterStatus(
+                cluster.inventory(),
+                sharedParts.settings().notifiesAbout(name()),
+                now.map(PollResult::seen),
+                describeState(),
+                now.map(faultDiagnoser::currentAdvice).orElse(new Advice(List.of(), Optional.empty())),
+                history.past(),
+                quietUntil);
+    }
+}

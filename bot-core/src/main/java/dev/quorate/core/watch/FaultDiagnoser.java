@@ -1,0 +1,178 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.advice.Advice;
+import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.question.DiagnoseQuestion;
+import dev.quorate.core.watch.polling.BackgroundObserver;
+import dev.quorate.core.watch.polling.FaultKeys;
+import dev.quorate.core.watch.polling.IncidentTopic;
+import dev.quorate.core.watch.polling.PollResult;
+import dev.quorate.core.watch.polling.WatchEnvironment;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds the cause of one cluster's fault.
+final class FaultDiagnoser {
+
+    private final ClusterReader cluster;
+    private final WatchEnvironment around;
+    private final BackgroundObserver background;
+    private final Duration every;
+
+    /// The plan during which people were last called. It is not the repair of what they were called for.
+    private Optional<String> calledDuring = Optional.empty();
+
+    private volatile Optional<CachedAdvice> cached = Optional.empty();
+
+    private record CachedAdvice(String signs, Advice advice) {}
+
+    FaultDiagnoser(ClusterReader cluster, Watch.SharedParts sharedParts, BackgroundObserver background) {
+        this.cluster = cluster;
+        this.background = background;
+        around = sharedParts.around();
+        every = sharedParts.every();
+    }
+
+    /// Returns the advice with the causes on the hosts, for as long as the same members are down.
+    Advice currentAdvice(PollResult poll) {
+        return cached.filter(withHosts -> !PollResult.areAllHealthy(poll.seen())
+                        && poll.seen().exam().underWay().isEmpty()
+                        && withHosts.signs().equals(poll.signs()))
+                .map(withHosts -> new Advice(
+                        Stream.concat(
+                                        withHosts.advice().findings().stream(),
+                                        poll.findings().stream().filter(Findings::isFromSnapshots))
+                                .toList(),
+                        withHosts.advice().first()))
+                .orElseGet(() -> new Advisor(around.planners().apply(cluster.inventory()), poll.seen())
+                        .adviseOn(poll.findings()));
+    }
+
+    /// Empty if the observation of the hosts does not confirm the fault, or is worth waiting for.
+    Optional<FaultExplanation> diagnose(FaultEscalator.FaultToExplain faultToExplain, PollResult poll)
+            throws InterruptedException {
+        var own = findingsOn(faultToExplain.topic(), poll.findings());
+        // The hosts know nothing of snapshots.
+        if (!own.isEmpty() && own.stream().allMatch(Findings::isFromSnapshots)) {
+            var found = new Advisor(Planner.NONE, poll.seen()).adviseOn(own);
+            return Optional.of(FaultExplanation.of(
+                            faultToExplain.fault(),
+                            DiagnoseQuestion.reportOn(poll.seen(), poll.findings(), found)
+                                    .about(own))
+                    .withNextStep(found.rows()));
+        }
+        var plan = poll.seen()
+                .exam()
+                .underWay()
+                .map(OpenRun::plan)
+                .filter(_ -> poll.planned().isExecuting());
+        if (!faultToExplain.news().isEmpty()) {
+            calledDuring = plan;
+        } else if (plan.isPresent() && !plan.equals(calledDuring)) {
+            var report = reportRepair(poll);
+            return Optional.of(
+                    FaultExplanation.of(faultToExplain.fault(), report).withNextStep(report.rows()));
+        }
+        var wait = every.multipliedBy(3).dividedBy(10);
+        // A timeout may come from members that are only slow, which the observation of the hosts finds out.
+        var isCertain = faultToExplain.news().stream().anyMatch(FaultKeys::isLostData)
+                || (faultToExplain.news().stream().anyMatch(FaultKeys::isOutage)
+                        && poll.silentHosts(EndpointView.Silence.TIMEOUT).isEmpty());
+        var deadline = faultToExplain.due().plus(isCertain ? wait : every.minus(wait));
+        var left = Collections.min(List.of(wait, deadline.minus(around.clock().elapsed())));
+        var withHosts =
+                background.await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left);
+        if (withHosts.isPresent()) {
+            return explain(faultToExplain, poll, withHosts.get());
+        }
+        var isOverdue = !faultToExplain.news().isEmpty()
+                && (isCertain
+                        || (faultToExplain.topic().equals(IncidentTopic.MEMBERS)
+                                && around.clock().elapsed().plusMillis(1).compareTo(deadline) >= 0));
+        var keys = faultToExplain.fault().marks().keySet();
+        return isOverdue
+                ? Optional.of(new FaultExplanation(IncidentText.reportWithoutCause(poll), keys, false, List.of()))
+                : Optional.empty();
+    }
+
+    private Optional<FaultExplanation> explain(
+            FaultEscalator.FaultToExplain faultToExplain, PollResult poll, ClusterState seen) {
+        var advisor = new Advisor(around.planners().apply(cluster.inventory()), seen);
+        var advice = advisor.advise();
+        var all = advice.findings();
+        if (faultToExplain.topic().equals(IncidentTopic.MEMBERS)) {
+            cached = Optional.of(new CachedAdvice(poll.signs(), advice));
+            var losses =
+                    all.stream().anyMatch(Findings::isLostData) ? List.<Finding>of() : findHiddenLosses(poll, seen);
+            var shown = losses.isEmpty()
+                    ? advice
+                    : advisor.adviseOn(
+                            Stream.concat(losses.stream(), all.stream()).toList());
+            return new FaultFinder(poll.withDiagnosis(seen, shown.findings()), every, false)
+                    .findMemberFault()
+                    .filter(withHosts -> confirmsFault(withHosts, faultToExplain.news()))
+                    .map(withHosts -> {
+                        var marks = new HashSet<>(withHosts.marks().keySet());
+                        marks.addAll(faultToExplain.news());
+                        return new FaultExplanation(
+                                DiagnoseQuestion.reportOn(seen, shown.findings(), shown), marks, true, shown.rows());
+                    });
+        }
+        var shown = findingsOn(faultToExplain.topic(), all);
+        var found = advisor.adviseOn(shown.isEmpty() ? findingsOn(faultToExplain.topic(), poll.findings()) : shown);
+        return Optional.of(FaultExplanation.of(
+                        faultToExplain.fault(),
+                        DiagnoseQuestion.reportOn(seen, shown.isEmpty() ? poll.findings() : all, found)
+                                .about(found.findings()))
+                .withNextStep(found.rows()));
+    }
+
+    /// Clients may have written the revision up again since the poll. And a diagnosis puts all that it finds on the
+    /// hosts of an open plan down to that plan.
+    private static List<Finding> findHiddenLosses(PollResult poll, ClusterState seen) {
+        var onOwnHosts = (poll.planned().down().isEmpty() || poll.planned().lostWrites())
+                ? List.<Finding>of()
+                : findingsOn(
+                        IncidentTopic.MEMBERS,
+                        Findings.detect(seen.with(seen.exam().beside(List.of()))));
+        return Stream.concat(
+                        findingsOn(IncidentTopic.MEMBERS, poll.findings()).stream(),
+                        onOwnHosts.stream().map(loss -> loss.withCures(List.of())))
+                .toList();
+    }
+
+    /// While members are restarted or defragmented in turn, the next one may be away by now. That has not lasted yet.
+    private static boolean confirmsFault(ActiveFault withHosts, List<String> news) {
+        var kinds = withHosts.marks().keySet().stream().map(FaultKeys::kindOf).toList();
+        return news.isEmpty()
+                || kinds.contains(FaultKeys.LOST_DATA)
+                || news.stream().map(FaultKeys::kindOf).anyMatch(kinds::contains);
+    }
+
+    private static List<Finding> findingsOn(IncidentTopic topic, List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> FaultFinder.countsAsFault(finding)
+                        && IncidentTopic.of(finding).equals(topic))
+                .toList();
+    }
+
+    private static Report reportRepair(PollResult poll) {
+        var run = poll.seen().exam().underWay().orElseThrow();
+        return Report.of(List.of(
+                Report.Row.headline(
+                        "Plan " + run.plan() + " is running on " + poll.seen().name() + "."),
+                Report.Row.text(run.title() + ". Its card shows how far it is.")));
+    }
+}

@@ -1,0 +1,249 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.certificates.CertificateExpiry;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.watch.alert.AlertText;
+import dev.quorate.core.watch.polling.FaultKeys;
+import dev.quorate.core.watch.polling.IncidentTopic;
+import dev.quorate.core.watch.polling.PollResult;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Finds the faults in a poll, and how long each must last before people are called. What the current step of a plan
+/// explains is no fault.
+///
+/// - `brief`: how long a member may be away, as for a restart
+/// - `crowded`: whether other clusters are watched, whose silence would put the fault with the bot
+record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
+
+    /// For what does not hurt clients yet, and for load, which comes and goes.
+    static final Duration LASTING = Duration.ofMinutes(2);
+    /// The days before the end of a certificate at which the room is told. People are only called at the last.
+    private static final List<Integer> REMINDERS = List.of(30, 7, 2);
+
+    private static final Duration LONG_DEFRAGMENTATION = Duration.ofMinutes(10);
+    /// The other clusters are observed a little later, and their deadlines must pass too.
+    private static final Duration FOR_THE_OTHERS = Duration.ofSeconds(5);
+
+    /// Whether the poll tells anything about this topic. What a missing member hides is neither begun nor ended.
+    boolean canJudge(IncidentTopic topic) {
+        return showsAllOf(topic)
+                || (hasClearHealth()
+                        && poll.findings().stream()
+                                .anyMatch(finding ->
+                                        IncidentTopic.of(finding).equals(topic) && isCriticalElsewhere(finding)));
+    }
+
+    private boolean showsAllOf(IncidentTopic topic) {
+        return topic.equals(IncidentTopic.MEMBERS)
+                || topic.equals(AlertText.OTHER)
+                || PollResult.areAllHealthy(poll.seen())
+                || ((topic.isAboutData() || topic.isAboutSnapshots()) && hasClearHealth());
+    }
+
+    /// The causes of a member's absence belong to the notice on that member.
+    private boolean isCriticalElsewhere(Finding finding) {
+        return finding.severity() == Severity.CRITICAL
+                && finding.layer() != Layer.BOT
+                && !(finding.subject() instanceof Subject.Host(var host)
+                        && PollResult.downHosts(poll.seen()).contains(host.value()));
+    }
+
+    private boolean hasClearHealth() {
+        return poll.seen().health() instanceof ClusterHealth.Clear;
+    }
+
+    Map<IncidentTopic, ActiveFault> findAll() {
+        var all = new HashMap<IncidentTopic, ActiveFault>();
+        poll.findings().stream()
+                .filter(FaultFinder::countsAsFault)
+                .collect(Collectors.groupingBy(IncidentTopic::of))
+                .forEach((topic, findings) -> {
+                    if (canJudge(topic) && !topic.equals(IncidentTopic.MEMBERS)) {
+                        all.put(topic, toFault(topic, findings));
+                    }
+                });
+        findMemberFault().ifPresent(fault -> all.put(IncidentTopic.MEMBERS, fault));
+        // Steps copy databases and change the leader.
+        if (poll.planned().isExecuting()) {
+            all.computeIfPresent(IncidentTopic.LOAD, (_, load) -> load.asExcused());
+        }
+        return all;
+    }
+
+    /// A run's thread speaks for itself. Of the notes, only the end of a certificate turns into an outage by waiting.
+    static boolean countsAsFault(Finding finding) {
+        return (finding.matters() || CertificateExpiry.isDue(finding)) && !Findings.isOwnRun(finding);
+    }
+
+    private ActiveFault toFault(IncidentTopic topic, List<Finding> findings) {
+        if (topic.isAboutSnapshots()) {
+            // The schedule has waited already, and nobody needs to get up for it.
+            return new ActiveFault(Map.of(topic.name(), Duration.ZERO), topic.name(), Urgency.NONE);
+        }
+        var marks = new TreeMap<String, Duration>();
+        for (var finding : findings) {
+            if (topic.equals(IncidentTopic.LOAD)) {
+                marks.put(topic.name(), LASTING);
+            } else if (topic.equals(IncidentTopic.DELETED_KEYS)) {
+                marks.put(FaultKeys.LOST_DATA + topic.name(), Duration.ZERO);
+                poll.deletion()
+                        .ifPresent(fall ->
+                                marks.put(FaultKeys.LOST_DATA + fall.after().revision(), Duration.ZERO));
+            } else if (!finding.matters()) {
+                var days = CertificateExpiry.daysLeft(finding.subject(), poll.seen());
+                var prefix = finding.code().id() + "/" + finding.subject().word() + "/";
+                REMINDERS.stream().filter(left -> days < left).forEach(left -> marks.put(prefix + left, LASTING));
+            } else {
+                var kind = topic.equals(IncidentTopic.DIFFERENT_DATA)
+                        ? topic.name()
+                        : finding.code().id();
+                marks.put(
+                        kind + "/" + finding.subject().word() + "/"
+                                + finding.severity().word(),
+                        finding.severity() == Severity.CRITICAL ? brief : LASTING);
+            }
+        }
+        var signs = findings.stream()
+                .map(finding -> finding.code().id() + "/" + finding.subject().word())
+                .sorted()
+                .collect(Collectors.joining(" "));
+        return new ActiveFault(marks, _ -> !showsAllOf(topic), signs, urgencyOf(topic, findings), false);
+    }
+
+    /// A critical finding about the data is an alarm that stops all writes, or a loss.
+    private Urgency urgencyOf(IncidentTopic topic, List<Finding> findings) {
+        if (findings.stream().anyMatch(finding -> finding.severity() == Severity.CRITICAL)) {
+            return topic.isAboutData() ? Urgency.OUTAGE : Urgency.CRITICAL;
+        }
+        var isUrgent = findings.stream()
+                .anyMatch(finding -> finding.matters()
+                        || CertificateExpiry.daysLeft(finding.subject(), poll.seen()) < REMINDERS.getLast());
+        return isUrgent ? Urgency.WARNING : Urgency.NONE;
+    }
+
+    /// During a repair the cluster can look whole with a member less, so nothing is over before the run is.
+    Optional<ActiveFault> findMemberFault() {
+        if (PollResult.areAllHealthy(poll.seen())
+                && poll.seen().exam().underWay().isEmpty()
+                && poll.losses().isEmpty()) {
+            return Optional.empty();
+        }
+        var marks = new TreeMap<String, Duration>();
+        poll.losses().forEach(loss -> marks.put(loss, Duration.ZERO));
+        if (hasClearHealth() || !poll.planned().outage()) {
+            findOutage().ifPresent(outage -> marks.put(outage, outageGracePeriod(outage)));
+            findFailed().forEach(host -> marks.put(host, gracePeriod(host)));
+        }
+        var isLeftDown = hasClearHealth()
+                && !poll.planned().isExecuting()
+                && !poll.planned().down().isEmpty();
+        return Optional.of(
+                new ActiveFault(marks, this::mayLast, changeSignature(), urgencyOf(marks.keySet()), isLeftDown));
+    }
+
+    private Urgency urgencyOf(Set<String> marksOfMembers) {
+        if (marksOfMembers.stream().anyMatch(FaultKeys::isOutageOrLoss)) {
+            return Urgency.OUTAGE;
+        }
+        return marksOfMembers.stream().allMatch(this::isJoining) ? Urgency.WARNING : Urgency.CRITICAL;
+    }
+
+    private Optional<String> findOutage() {
+        if (hasClearHealth() || poll.isHiddenBySlowBot()) {
+            return Optional.empty();
+        }
+        if (poll.isSilent() && !isMajorityDefragging()) {
+            return Optional.of(FaultKeys.SILENCE);
+        }
+        var refusing = poll.silentHosts(EndpointView.Silence.REFUSED).size();
+        if (!poll.hostsDenyingBot().isEmpty()
+                && 2 * refusing < poll.seen().endpoints().size()) {
+            return Optional.of(FaultKeys.SHUT_OUT);
+        }
+        return Optional.of(poll.hasQuorumRead() ? FaultKeys.SPLIT : FaultKeys.QUORUM);
+    }
+
+    /// A member that the bot merely cannot see has no fault key, so that its death is still news.
+    private Set<String> findFailed() {
+        var failed = PollResult.downHosts(poll.seen());
+        failed.removeAll(poll.planned().down());
+        poll.silentHosts(EndpointView.Silence.BOT_LATE).forEach(failed::remove);
+        poll.hostsDenyingBot().forEach(failed::remove);
+        return poll.isSilent() ? Set.of() : failed;
+    }
+
+    private boolean mayLast(String mark) {
+        if (!hasClearHealth()) {
+            return !(poll.hasQuorumRead() && FaultKeys.isOutage(mark));
+        }
+        var down = PollResult.downHosts(poll.seen());
+        return down.contains(mark)
+                || (mark.equals(FaultKeys.DATA_AHEAD)
+                        && !down.isEmpty()
+                        && !poll.planned().lostWrites());
+    }
+
+    /// A new term or process may mean other data, which is then compared with that of the members that are down.
+    private String changeSignature() {
+        var seen = poll.seen();
+        var plan = seen.exam()
+                .underWay()
+                .map(open -> open.plan() + "/" + open.state())
+                .orElse("");
+        var silences = seen.endpoints().stream()
+                .map(view -> view instanceof EndpointView.Silent silent
+                        ? silent.kind().name()
+                        : "")
+                .toList();
+        var started = seen.answered().stream()
+                .map(view ->
+                        seen.exam().of(view.endpoint()).flatMap(Vitals::latest).flatMap(Metrics::started))
+                .toList();
+        return plan + PollResult.downHosts(seen) + silences + started
+                + poll.losses().size() + "/" + (seen.health() instanceof ClusterHealth.Clear clear ? clear.term() : 0);
+    }
+
+    /// Long enough for an election with a split vote, or for the restart of a lone member.
+    private Duration outageGracePeriod(String mark) {
+        if (isMajorityDefragging()) {
+            return LONG_DEFRAGMENTATION;
+        }
+        var election = brief.multipliedBy(3).dividedBy(5);
+        return (crowded && mark.equals(FaultKeys.SILENCE)) ? election.plus(FOR_THE_OTHERS) : election;
+    }
+
+    private boolean isMajorityDefragging() {
+        return 2 * poll.defragmenting().size() > poll.seen().endpoints().size();
+    }
+
+    /// A learner has no vote, and whoever adds a member by hand needs a moment to start it.
+    private Duration gracePeriod(String host) {
+        if (poll.defragmenting().contains(host)) {
+            return LONG_DEFRAGMENTATION;
+        }
+        return isJoining(host) ? LASTING : brief;
+    }
+
+    private boolean isJoining(String host) {
+        return poll.seen().health() instanceof ClusterHealth.Clear clear
+                && clear.members().stream()
+                        .filter(member -> member.where().equals(host))
+                        .allMatch(member -> member.learner() || !member.started());
+    }
+}

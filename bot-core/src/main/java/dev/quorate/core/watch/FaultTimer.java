@@ -1,0 +1,108 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.watch.polling.FaultKeys;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Tracks since when each fault of one topic has been seen without a break, and how often it has come and gone.
+final class FaultTimer {
+    /// A member that is never away for long, but again and again, is in a crash loop.
+    private static final int TOO_OFTEN = 4;
+    private static final Duration LATELY = Duration.ofMinutes(5);
+
+    /// A restart can show as two absences: the process is gone, and later it has yet to catch up.
+    private static final Duration ONE_RESTART = Duration.ofSeconds(15);
+
+    /// By the monotonic clock, and by the wall's.
+    private record Onset(Duration elapsed, Instant at) {}
+
+    private final Map<String, Onset> present = new HashMap<>();
+    private final Map<String, List<Duration>> onsets = new HashMap<>();
+    private final Map<String, Duration> lastSeen = new HashMap<>();
+    private final Duration begun;
+    private Duration now;
+
+    FaultTimer(Duration begun) {
+        this.begun = begun;
+        now = begun;
+    }
+
+    void update(Set<String> marks, Duration elapsed, Instant at) {
+        now = elapsed;
+        var kinds = marks.stream().map(FaultKeys::kindOf).toList();
+        present.keySet().retainAll(kinds);
+        lastSeen.values().removeIf(time -> isOlderThan(time, FaultEscalator.SAME_AGAIN));
+        onsets.values().forEach(times -> times.removeIf(time -> isOlderThan(time, LATELY)));
+        onsets.values().removeIf(List::isEmpty);
+        for (var kind : kinds) {
+            lastSeen.put(kind, elapsed);
+            // Each election of a rolling restart is an outage of a second.
+            if (present.putIfAbsent(kind, new Onset(elapsed, at)) == null && !FaultKeys.isOutage(kind)) {
+                var times = onsets.computeIfAbsent(kind, _ -> new ArrayList<>());
+                if (times.isEmpty() || isOlderThan(times.getLast(), ONE_RESTART)) {
+                    times.add(elapsed);
+                }
+            }
+        }
+    }
+
+    /// Returns the keys of the faults that have lasted, or keep returning.
+    List<String> lastingFaults(ActiveFault fault) {
+        return fault.marks().entrySet().stream()
+                .filter(mark -> age(mark.getKey()).compareTo(mark.getValue()) >= 0
+                        || (onsets.getOrDefault(mark.getKey(), List.of()).size() >= TOO_OFTEN
+                                && mark.getValue().compareTo(FaultFinder.LASTING) < 0))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// Returns how long until the next fault has lasted long enough; empty if all have.
+    Optional<Duration> timeUntilDue(ActiveFault fault) {
+        return fault.marks().entrySet().stream()
+                .map(mark -> mark.getValue().minus(age(mark.getKey())))
+                .filter(Duration::isPositive)
+                .min(Duration::compareTo);
+    }
+
+    /// Returns when the first of these faults had lasted long enough, by the monotonic clock.
+    Duration dueSince(ActiveFault fault, List<String> marks) {
+        return marks.stream()
+                .map(mark -> now.minus(age(mark)).plus(fault.marks().getOrDefault(mark, Duration.ZERO)))
+                .min(Duration::compareTo)
+                .orElse(now);
+    }
+
+    Optional<Instant> earliestOnset(List<String> marks) {
+        return marks.stream()
+                .flatMap(mark -> onset(mark).stream())
+                .map(Onset::at)
+                .min(Instant::compareTo);
+    }
+
+    /// Whether the fault has not been seen for so long that its return would be another incident.
+    boolean isLongGone(String mark) {
+        return isOlderThan(lastSeen.getOrDefault(FaultKeys.kindOf(mark), begun), FaultEscalator.SAME_AGAIN);
+    }
+
+    boolean isEmpty() {
+        return present.isEmpty() && onsets.isEmpty();
+    }
+
+    Duration age(String mark) {
+        return onset(mark).map(onset -> now.minus(onset.elapsed())).orElse(Duration.ZERO);
+    }
+
+    private Optional<Onset> onset(String mark) {
+        return Optional.ofNullable(present.get(FaultKeys.kindOf(mark)));
+    }
+
+    private boolean isOlderThan(Duration time, Duration span) {
+        return now.minus(time).compareTo(span) > 0;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.port.DeadMansSwitch;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Feeds a dead man's switch for as long as the watch would notice an outage.
+final class HeartbeatSender {
+    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
+
+    private final DeadMansSwitch receiver;
+    private final Collection<ClusterWatch> watches;
+    private final Predicate<ClusterName> isLateFor;
+    private final Watch.SharedParts sharedParts;
+    private volatile Optional<String> obstacle = Optional.empty();
+
+    HeartbeatSender(
+            DeadMansSwitch receiver,
+            Collection<ClusterWatch> watches,
+            Predicate<ClusterName> isLateFor,
+            Watch.SharedParts sharedParts) {
+        this.receiver = receiver;
+        this.watches = watches;
+        this.isLateFor = isLateFor;
+        this.sharedParts = sharedParts;
+    }
+
+    /// Why the last heartbeat was not sent, as a clause. Any thread may ask.
+    Optional<String> lastFailure() {
+        return obstacle;
+    }
+
+    /// Returns how soon the next round is due.
+    Duration runRound() throws InterruptedException {
+        var now = whyNotObserving();
+        if (now.isEmpty()) {
+            try {
+                receiver.sendHeartbeat();
+            } catch (IOException e) {
+                now = Optional.of(String.valueOf(e.getMessage()));
+            }
+        }
+        if (!now.equals(obstacle)) {
+            now.ifPresentOrElse(
+                    why -> LOG.info("no heartbeat is sent: {}", why), () -> LOG.info("heartbeats are sent"));
+        }
+        obstacle = now;
+        return now.isPresent()
+                ? Collections.min(List.of(sharedParts.every(), receiver.interval()))
+                : receiver.interval();
+    }
+
+    /// Returns why the watch might miss an outage now. One cluster that cannot be reached has its own call, so that
+    /// counts only if none can.
+    private Optional<String> whyNotObserving() {
+        var watched = watches.stream()
+                .filter(watch -> sharedParts.settings().notifiesAbout(watch.name()))
+                .toList();
+        if (!sharedParts.isLeader()) {
+            return Optional.of("I do not lead");
+        }
+        if (watched.isEmpty()) {
+            return Optional.of("no cluster has `watch: true`");
+        }
+        if (watched.stream().anyMatch(watch -> !watch.hasObserved() || isLateFor.test(watch.name()))) {
+            return Optional.of("I have not looked at every cluster in time");
+        }
+        return watched.stream().anyMatch(ClusterWatch::seesCluster)
+                        || watched.stream().allMatch(ClusterWatch::isQuiet)
+                ? Optional.empty()
+                : Optional.of("I cannot see any cluster");
+    }
+}

@@ -1,0 +1,256 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.watch.polling.IncidentTopic;
+import dev.quorate.core.watch.polling.WatchEnvironment;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Posts and edits the notices about one cluster, and remembers them in the store. A notice's id is stored before it
+/// is sent, and a chat takes a known id for an edit. So no crash makes a second notice. A store that fails holds
+/// nothing back: a notice that the next bot repeats is the smaller harm.
+final class IncidentNotifier {
+
+    private static final Logger LOG = LoggerFactory.getLogger(IncidentNotifier.class);
+
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private record ShownFault(ActiveFault fault, FaultExplanation found) {}
+
+    private final String page;
+    private final String cluster;
+    private final List<String> rooms;
+    private final Set<String> groups;
+    private final WatchEnvironment around;
+    private final boolean hasStore;
+    private final IncidentTracker incidents;
+    /// The words of each open notice, for an edit or a reminder that needs no new observation.
+    private final Map<IncidentTopic, ShownFault> shown = new HashMap<>();
+
+    private volatile Optional<Map<IncidentTopic, PostedNotice>> kept = Optional.empty();
+    private boolean isUnstored;
+
+    /// `cluster` is empty for what concerns the bot. `groups` are called.
+    IncidentNotifier(
+            String page, String cluster, List<String> rooms, Set<String> groups, Watch.SharedParts sharedParts) {
+        this.page = page;
+        this.cluster = cluster;
+        this.rooms = List.copyOf(rooms);
+        this.groups = Set.copyOf(groups);
+        around = sharedParts.around();
+        hasStore = sharedParts.settings().hasStore();
+        var names = peopleOnCall().map(Person::name).sorted().toList();
+        incidents = new IncidentTracker(sharedParts.recorder(), page, cluster, this.rooms, names);
+    }
+
+    /// The topics that have a notice, or an open incident.
+    Set<IncidentTopic> topics() {
+        var topics = new HashSet<>(postedNotices().keySet());
+        topics.addAll(incidents.openTopics());
+        return topics;
+    }
+
+    Optional<PostedNotice> findNotice(IncidentTopic topic) {
+        return Optional.ofNullable(postedNotices().get(topic));
+    }
+
+    /// One line for each notice that is not over. Any thread may ask.
+    List<String> describeOpen() {
+        return kept.stream()
+                .flatMap(all -> all.values().stream())
+                .filter(PostedNotice::isOpen)
+                .sorted(Comparator.comparing(PostedNotice::began))
+                .map(message -> cluster + ", since " + Utc.day(message.began()) + ": " + message.what()
+                        + incidents
+                                .findOpen(message.topic())
+                                .map(IncidentText::describeOwner)
+                                .filter(text -> !text.isEmpty())
+                                .map(" "::concat)
+                                .orElse(""))
+                .toList();
+    }
+
+    /// An older notice on this topic then points to the new one.
+    void postNew(IncidentTopic topic, ActiveFault fault, Instant since, FaultExplanation explanation) {
+        var report = explanation.report();
+        var older = findNotice(topic).filter(PostedNotice::isOpen);
+        var marks = new HashSet<>(explanation.marks());
+        older.ifPresent(old -> {
+            marks.addAll(old.marks());
+            marks.remove(PostedNotice.LOST_QUORUM);
+            tell(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
+        });
+        var message = PostedNotice.of(topic, newId(topic), since, marks, IncidentText.summarize(report));
+        save(message);
+        edit(message, fault, explanation);
+    }
+
+    private String newId(IncidentTopic topic) {
+        return page + "/" + topic.name() + "/" + STAMP.format(around.clock().now());
+    }
+
+    void edit(PostedNotice message, ActiveFault fault, FaultExplanation found) {
+        shown.put(message.topic(), new ShownFault(fault, found));
+        postIfChanged(message, fault.callsPeople(), found.report(), incidents.recordNotice(message, fault, found));
+    }
+
+    /// Calls again with a new notice, if nobody has said `ack` in time for a fault that is now this urgent.
+    void remindIfDue(IncidentTopic topic, Urgency urgency) {
+        var last = shown.get(topic);
+        var isDue = incidents
+                .findOpen(topic)
+                .filter(incident ->
+                        incident.isReminderDue(urgency, around.clock().now()))
+                .isPresent();
+        if (hasStore && last != null && isDue) {
+            findNotice(topic).filter(PostedNotice::isOpen).ifPresent(old -> {
+                var message = old.withNewId(newId(topic));
+                incidents.recordReminder(message);
+                tell(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
+                save(message);
+                postIfChanged(message, true, last.found().report(), incidents.findOpen(topic));
+            });
+        }
+    }
+
+    /// Edits the notice if somebody has said `ack` since it was written.
+    void showOwner(IncidentTopic topic) {
+        var last = shown.get(topic);
+        if (last != null) {
+            findNotice(topic)
+                    .filter(PostedNotice::isOpen)
+                    .ifPresent(message -> postIfChanged(
+                            message, last.fault().callsPeople(), last.found().report(), incidents.findOpen(topic)));
+        }
+    }
+
+    private void postIfChanged(PostedNotice message, boolean calls, Report report, Optional<Incident> recorded) {
+        var incident = recorded.filter(_ -> hasStore);
+        var gist = IncidentText.contentHash(message, report, incident);
+        if (!gist.equals(message.shown())) {
+            var stage = message.shown().isEmpty() ? Notice.Incident.Stage.BEGUN : Notice.Incident.Stage.CHANGED;
+            tell(message, stage, IncidentText.reportOpen(message, report, incident), calls);
+            var posted =
+                    message.withShownText(gist, IncidentText.findCause(report).orElse(message.what()));
+            save(
+                    report.findings().stream().anyMatch(Findings::isLostQuorum)
+                            ? posted.withFaultKey(PostedNotice.LOST_QUORUM)
+                            : posted);
+        }
+        incidents.recorder().flush();
+    }
+
+    void postEnd(PostedNotice message, String state) {
+        var incident = incidents.closeIncident(message.topic(), message.ended().orElseThrow(), state);
+        shown.remove(message.topic());
+        tell(
+                message,
+                Notice.Incident.Stage.OVER,
+                IncidentText.reportEnded(message, state, incident.filter(_ -> hasStore)),
+                false);
+        save(message);
+        incidents.recorder().flush();
+    }
+
+    /// Ends an incident that has lost its notice: the store failed between the two, or another watch has opened it.
+    void endWithoutNotice(IncidentTopic topic, Instant since, Supplier<String> state) {
+        incidents.findOpen(topic).ifPresent(_ -> incidents.closeIncident(topic, since, state.get()));
+    }
+
+    void forget(IncidentTopic topic) {
+        var rest = new HashMap<>(postedNotices());
+        rest.remove(topic);
+        saveAll(rest);
+    }
+
+    private void tell(PostedNotice message, Notice.Incident.Stage stage, Report report, boolean calls) {
+        LOG.info("told: {}", report.rows().getFirst().text());
+        for (var room : rooms) {
+            var place = new Place(room, "");
+            var mentions = calls ? mentionsAt(place) : List.<String>of();
+            around.rooms().accept(place, new Notice.Incident(message.id(), cluster, stage, report, mentions));
+        }
+    }
+
+    /// A terminal has no mentions, and shows the names.
+    private List<String> mentionsAt(Place place) {
+        var people = around.people();
+        return peopleOnCall()
+                .flatMap(person -> place.chat().equals("console")
+                        ? Stream.of(person.name())
+                        : people.accounts(person.name()).stream()
+                                .filter(account -> account.chat().equals(place.chat()))
+                                .map(People.Account::id))
+                .sorted()
+                .toList();
+    }
+
+    private Stream<Person> peopleOnCall() {
+        return around.people().all().stream()
+                .filter(person -> person.groups().stream().anyMatch(groups::contains));
+    }
+
+    void save(PostedNotice message) {
+        var all = new HashMap<>(postedNotices());
+        all.put(message.topic(), message);
+        saveAll(all);
+    }
+
+    /// Repeats a write that has failed.
+    void retrySave() {
+        saveAll(postedNotices());
+        incidents.recorder().flush();
+    }
+
+    private void saveAll(Map<IncidentTopic, PostedNotice> all) {
+        if (!isUnstored && all.equals(postedNotices())) {
+            return;
+        }
+        kept = Optional.of(Map.copyOf(all));
+        try {
+            around.notebook()
+                    .write(
+                            "told/" + page,
+                            all.values().stream().map(PostedNotice::toRow).toList());
+            isUnstored = false;
+        } catch (AuditRecord.StoreException e) {
+            if (!isUnstored) {
+                LOG.error("what I tell of {} is not stored, so a restart may repeat it", page, e);
+            }
+            isUnstored = true;
+        }
+    }
+
+    private Map<IncidentTopic, PostedNotice> postedNotices() {
+        if (kept.isEmpty()) {
+            kept = Optional.of(around.notebook().read("told/" + page).stream()
+                    .map(PostedNotice::fromRow)
+                    .collect(Collectors.toUnmodifiableMap(PostedNotice::topic, message -> message)));
+        }
+        return kept.get();
+    }
+}

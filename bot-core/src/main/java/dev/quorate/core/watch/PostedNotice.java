@@ -1,0 +1,132 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.watch.polling.FaultKeys;
+import dev.quorate.core.watch.polling.IncidentTopic;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// One notice in the rooms, as the store remembers it.
+///
+/// - `began`: when the fault was first seen; `returned`: when it began the last time, of `times`
+/// - `ended`: empty while it lasts
+/// - `marks`: what people were called for. Those that have ended since have a prefix
+/// - `what`: its cause as last known, for when it is over
+/// - `shown`: stands for the text that the rooms have; empty until they have one
+record PostedNotice(
+        IncidentTopic topic,
+        String id,
+        Instant began,
+        Instant returned,
+        int times,
+        Optional<Instant> ended,
+        Set<String> marks,
+        String what,
+        String shown) {
+
+    /// A fault key for the notice's last text, since the edits before it leave only the mildest cause.
+    static final String LOST_QUORUM = "lost-quorum";
+
+    private static final String ENDED = "ended/";
+    private static final int FIXED_FIELDS = 8;
+
+    PostedNotice {
+        marks = markEnded(marks, _ -> ended.isPresent());
+    }
+
+    private static Set<String> markEnded(Set<String> marks, Predicate<String> isOver) {
+        return marks.stream()
+                .map(mark -> (isCurrent(mark) && isOver.test(mark)) ? ENDED + mark : mark)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean isCurrent(String mark) {
+        return !mark.startsWith(ENDED) && !mark.equals(LOST_QUORUM) && !mark.equals(FaultKeys.ONLY_ALERTS);
+    }
+
+    static PostedNotice of(IncidentTopic topic, String id, Instant began, Set<String> marks, String what) {
+        return new PostedNotice(topic, id, began, began, 1, Optional.empty(), marks, what, "");
+    }
+
+    boolean isOpen() {
+        return ended.isEmpty();
+    }
+
+    /// Whether people were called for this fault, and it has lasted since. An alert that etcd does not confirm
+    /// joins any open notice.
+    boolean wasCalledFor(String mark) {
+        return mark.equals(FaultKeys.ONLY_ALERTS) ? isOpen() : marks.contains(mark);
+    }
+
+    /// Whether people were called for this fault, and it has ended since. A false alert is not the return of a
+    /// failure.
+    boolean hasEndedFault(String mark) {
+        return mark.equals(FaultKeys.ONLY_ALERTS) ? isOnlyAlerts() : marks.contains(ENDED + mark);
+    }
+
+    boolean isOnlyAlerts() {
+        return marks.equals(Set.of(FaultKeys.ONLY_ALERTS));
+    }
+
+    /// Notes which faults have ended, and forgets those that ended long ago.
+    PostedNotice withEndedFaults(Predicate<String> isOver, Predicate<String> isLongGone) {
+        var left = marks.stream()
+                .filter(mark -> !mark.startsWith(ENDED) || !isLongGone.test(mark.substring(ENDED.length())))
+                .collect(Collectors.toSet());
+        return new PostedNotice(topic, id, began, returned, times, ended, markEnded(left, isOver), what, shown);
+    }
+
+    PostedNotice reopenedAt(Instant at) {
+        return new PostedNotice(topic, id, began, at, times + 1, Optional.empty(), marks, what, shown);
+    }
+
+    PostedNotice endedAt(Instant at) {
+        return new PostedNotice(topic, id, began, returned, times, Optional.of(at), marks, what, shown);
+    }
+
+    /// The same fault in a new notice, which no room has yet.
+    PostedNotice withNewId(String newId) {
+        return new PostedNotice(topic, newId, began, returned, times, ended, marks, what, "");
+    }
+
+    PostedNotice withShownText(String text, String cause) {
+        return new PostedNotice(topic, id, began, returned, times, ended, marks, cause, text);
+    }
+
+    PostedNotice withFaultKey(String mark) {
+        var more = new HashSet<>(marks);
+        more.add(mark);
+        return new PostedNotice(topic, id, began, returned, times, ended, more, what, shown);
+    }
+
+    List<String> toRow() {
+        var fixed = Stream.of(
+                topic.name(),
+                id,
+                began.toString(),
+                returned.toString(),
+                String.valueOf(times),
+                ended.map(Instant::toString).orElse(""),
+                what,
+                shown);
+        return Stream.concat(fixed, marks.stream().sorted()).toList();
+    }
+
+    static PostedNotice fromRow(List<String> row) {
+        return new PostedNotice(
+                new IncidentTopic(row.get(0)),
+                row.get(1),
+                Instant.parse(row.get(2)),
+                Instant.parse(row.get(3)),
+                Integer.parseInt(row.get(4)),
+                Optional.of(row.get(5)).filter(text -> !text.isEmpty()).map(Instant::parse),
+                Set.copyOf(row.subList(FIXED_FIELDS, row.size())),
+                row.get(6),
+                row.get(7));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.quorate.core.watch.polling;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Detail;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Observes one cluster with its hosts in the background, so that a host that hangs delays neither a call nor the
+/// next poll. One thread calls it.
+public final class BackgroundObserver {
+    private static final Logger LOG = LoggerFactory.getLogger(BackgroundObserver.class);
+
+    /// An observation can be reused for every poll with the same situation.
+    private record Situation(boolean serves, Set<String> down, Set<String> losses, List<OpenRun.State> runs) {
+        static Situation of(PollResult poll) {
+            return new Situation(
+                    poll.seen().health() instanceof ClusterHealth.Clear,
+                    PollResult.downHosts(poll.seen()),
+                    poll.losses(),
+                    poll.seen().exam().underWay().map(OpenRun::state).stream().toList());
+        }
+
+        boolean isUrgent() {
+            return !serves || !losses.isEmpty();
+        }
+    }
+
+    /// An observation that was started in this situation.
+    private record PendingObservation(Situation situation, CompletableFuture<Optional<ClusterState>> result) {}
+
+    private final ClusterReader cluster;
+    private final WatchEnvironment around;
+    private final ClusterHistory history;
+    private final PollScheduler pollScheduler;
+    private final Executor threads;
+    private Optional<PendingObservation> begun = Optional.empty();
+    private boolean hasHadItsRound;
+
+    public BackgroundObserver(
+            ClusterReader cluster,
+            WatchEnvironment around,
+            ClusterHistory history,
+            PollScheduler pollScheduler,
+            Executor threads) {
+        this.cluster = LowLoadReader.forDiagnosis(cluster);
+        this.around = around;
+        this.history = history;
+        this.pollScheduler = pollScheduler;
+        this.threads = around.clock().isRealTime() ? threads : Runnable::run;
+    }
+
+    /// A result is good for one round.
+    public void beginRound() {
+        begun = begun.filter(_ -> !hasHadItsRound);
+        hasHadItsRound = begun.filter(pending -> pending.result.isDone()).isPresent();
+    }
+
+    public boolean isUnderWay() {
+        return begun.isPresent() && !hasHadItsRound;
+    }
+
+    /// Waits for `first` if the observation begins now, else for `further`. Empty if it takes longer, fails, or has
+    /// to wait for its turn.
+    public Optional<ClusterState> await(PollResult poll, Duration first, Duration further) throws InterruptedException {
+        var situation = Situation.of(poll);
+        var isNew = begun.filter(pending -> pending.situation.equals(situation)).isEmpty();
+        if (isNew) {
+            if (begun.filter(pending ->
+                            !pending.result.isDone() && (pending.situation.isUrgent() || !situation.isUrgent()))
+                    .isPresent()) {
+                return Optional.empty();
+            }
+            hasHadItsRound = false;
+            begun = Optional.of(new PendingObservation(
+                    situation, CompletableFuture.supplyAsync(() -> observeInTurn(poll, situation), threads)));
+        }
+        try {
+            var seen = begun.orElseThrow().result.get((isNew ? first : further).toMillis(), TimeUnit.MILLISECONDS);
+            hasHadItsRound = true;
+            return seen;
+        } catch (TimeoutException _) {
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            LOG.error(
+                    "the observation of the hosts of {} has failed", poll.seen().name(), e.getCause());
+            hasHadItsRound = true;
+            return Optional.empty();
+        }
+    }
+
+    private Optional<ClusterState> observeInTurn(PollResult poll, Situation situation) {
+        try {
+            return situation.isUrgent()
+                    ? Optional.of(
+                            pollScheduler.observeInTurn(PollScheduler.Priority.OUTAGE, () -> observeWithHosts(poll)))
+                    : pollScheduler.tryDiagnose(() -> observeWithHosts(poll));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private ClusterState observeWithHosts(PollResult poll) throws InterruptedException {
+        var focus = poll.hasQuorumRead() ? poll.planned().focus() : List.<HostFocus>of();
+        var pending = new Observer(around.clock())
+                .observe(
+                        cluster,
+                        new Purpose.Answer(focus, around.remembering()),
+                        Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
+        var vitals = new HashMap<>(pending.exam().endpoints());
+        vitals.replaceAll((endpoint, read) -> poll.seen()
+                .exam()
+                .of(endpoint)
+                .map(known -> mergeVitals(known, read))
+                .orElse(read));
+        return pending.with(
+                new Examination(pending.exam().hosts(), vitals, around.runs().apply(pending.name()), history.past()));
+    }
+
+    /// Takes the older of the watch's samples, since the newer one may be seconds old. The background observation
+    /// does not wait for the metrics of a member that is late.
+    private static Vitals mergeVitals(Vitals known, Vitals read) {
+        if (known.samples().isEmpty()) {
+            return read;
+        }
+        var samples = read.latest()
+                .map(newest -> List.of(known.samples().getFirst(), newest))
+                .orElse(known.samples());
+        return read.sampledAgain(samples, read.peerPort());
+    }
+}

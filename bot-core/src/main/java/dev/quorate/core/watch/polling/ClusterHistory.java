@@ -1,0 +1,315 @@
+package dev.quorate.core.watch.polling;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyFall;
+import dev.quorate.core.cluster.KeyHistory;
+import dev.quorate.core.cluster.KeyLoss;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// The recent history of one cluster. Its size is fixed.
+public final class ClusterHistory {
+
+    private static final Duration BETWEEN_POINTS = Duration.ofSeconds(30);
+    private static final int POINTS = 120;
+    private static final Duration POINTS_KEPT = BETWEEN_POINTS.multipliedBy(POINTS);
+    private static final int SIZES = 48;
+    private static final Duration SIZES_KEPT = Duration.ofDays(3);
+    private static final int EVENTS = 30;
+    /// Ten times what etcd recommends. A busy disk that merely misses the recommendation is no news.
+    private static final int SLOW_FSYNC_MILLIS = 100;
+    private static final int ENOUGH_SYNCS = 5;
+
+    /// Tells which endpoint is dialed, because the name that an observation has for it may change.
+    private final UnaryOperator<Url> dialed;
+
+    private final Map<Url, MemberSeries> tracks = new HashMap<>();
+    /// What the last bot had of the endpoints that this one has not observed yet.
+    private final Map<String, HistoryRows.Member> restored = new HashMap<>();
+
+    private final List<Past.Event> events = new ArrayList<>();
+    private long eventsNoted;
+    private Optional<String> leader = Optional.empty();
+    private List<Alarm.Kind> alarms = List.of();
+    private boolean lostQuorum;
+    private Optional<ClusterKeyCount> counted = Optional.empty();
+    private Optional<Past.Deletion> deletion = Optional.empty();
+
+    private record ClusterKeyCount(ClusterId cluster, KeyCount count) {}
+
+    public ClusterHistory(UnaryOperator<Url> dialed) {
+        this.dialed = dialed;
+    }
+
+    private static final class MemberSeries {
+        private final List<Past.Point> recent = new ArrayList<>();
+        private final List<Past.Point> sizes = new ArrayList<>();
+        private Address host;
+        private long secondsBetweenSizes = 60;
+        private int fsyncMillis = Past.Point.NOT_READ;
+        private boolean slow;
+        private Optional<Instant> started = Optional.empty();
+
+        MemberSeries(Address host) {
+            this.host = host;
+        }
+    }
+
+    public synchronized Past past() {
+        var members = new HashMap<Address, Past.Course>();
+        tracks.values()
+                .forEach(memberSeries ->
+                        members.put(memberSeries.host, new Past.Course(memberSeries.recent, memberSeries.sizes)));
+        return new Past(members, events, deletion);
+    }
+
+    synchronized long eventCount() {
+        return eventsNoted;
+    }
+
+    synchronized HistoryRows toRows() {
+        var members = new HashMap<>(restored);
+        tracks.forEach((endpoint, memberSeries) -> members.put(
+                endpoint.toString(),
+                new HistoryRows.Member(
+                        new Past.Course(memberSeries.recent, memberSeries.sizes),
+                        Duration.ofSeconds(memberSeries.secondsBetweenSizes))));
+        return new HistoryRows(members, List.copyOf(events), leader, alarms, lostQuorum, deletion);
+    }
+
+    /// Call it before the first observation. Readings that are too old by now, or dated in the future, are left
+    /// out.
+    synchronized void restore(HistoryRows stored, Instant now) {
+        stored.members().forEach((endpoint, member) -> {
+            var course = new Past.Course(
+                    newerThan(POINTS_KEPT, now, member.course().recent()),
+                    newerThan(SIZES_KEPT, now, member.course().sizes()));
+            restored.put(endpoint, new HistoryRows.Member(course, member.betweenSizes()));
+        });
+        events.addAll(stored.events());
+        deletion = stored.deletion();
+        // What has changed during a long absence would be dated now.
+        if (restored.values().stream()
+                .anyMatch(member -> !member.course().recent().isEmpty())) {
+            leader = stored.leader();
+            alarms = stored.alarms();
+            lostQuorum = stored.lostQuorum();
+        }
+    }
+
+    private static List<Past.Point> newerThan(Duration age, Instant now, List<Past.Point> points) {
+        return points.stream()
+                .filter(point ->
+                        point.at().isAfter(now.minus(age)) && !point.at().isAfter(now))
+                .toList();
+    }
+
+    private MemberSeries newTrack(Url endpoint, Address host) {
+        var memberSeries = new MemberSeries(host);
+        Optional.ofNullable(restored.get(endpoint.toString())).ifPresent(member -> {
+            memberSeries.recent.addAll(member.course().recent());
+            memberSeries.sizes.addAll(member.course().sizes());
+            memberSeries.secondsBetweenSizes = member.betweenSizes().toSeconds();
+        });
+        return memberSeries;
+    }
+
+    /// `sampled`: the observation's metrics are new.
+    synchronized void addObservation(ClusterState seen, boolean sampled) {
+        var asked = seen.endpoints().stream()
+                .map(view -> dialed.apply(view.endpoint()))
+                .toList();
+        tracks.keySet().retainAll(asked);
+        for (var view : seen.endpoints()) {
+            var host = view.endpoint().address();
+            var memberSeries =
+                    tracks.computeIfAbsent(dialed.apply(view.endpoint()), endpoint -> newTrack(endpoint, host));
+            memberSeries.host = host;
+            if (sampled) {
+                seen.exam().of(view.endpoint()).ifPresent(vitals -> addMetrics(memberSeries, vitals, seen.at()));
+            }
+            addPoint(memberSeries, toPoint(view, memberSeries, seen.at()), view);
+        }
+        restored.clear();
+    }
+
+    private static Past.Point toPoint(EndpointView view, MemberSeries memberSeries, Instant at) {
+        var none = Past.Point.NOT_READ;
+        return view instanceof EndpointView.Answered(_, var evidence, var status, _)
+                ? new Past.Point(
+                        at.getEpochSecond(),
+                        true,
+                        status.leader().equals(status.memberId()),
+                        (int) evidence.took().toMillis(),
+                        memberSeries.fsyncMillis,
+                        status.dbBytes(),
+                        status.dbInUseBytes() == 0 ? none : status.dbInUseBytes())
+                : new Past.Point(at.getEpochSecond(), false, false, none, none, none, none);
+    }
+
+    private static String describeTransition(EndpointView view) {
+        return switch (view) {
+            case EndpointView.Answered _ -> " answered again.";
+            case EndpointView.Silent silent ->
+                switch (silent.kind()) {
+                    case DENIED -> " denied me access.";
+                    case TLS -> " failed my TLS handshake.";
+                    case TUNNEL -> " was cut off from me: my SSH tunnel failed.";
+                    case BOT_LATE -> " was out of my sight: my own machine was too slow.";
+                    case REFUSED, TIMEOUT, OTHER -> " stopped answering.";
+                };
+        };
+    }
+
+    private void addPoint(MemberSeries memberSeries, Past.Point point, EndpointView view) {
+        var before = memberSeries.recent.isEmpty() ? point : memberSeries.recent.getLast();
+        if (before.up() != point.up()) {
+            addEvent(point.at(), memberSeries.host + describeTransition(view));
+        }
+        if (memberSeries.recent.isEmpty()
+                || before.up() != point.up()
+                || before.leader() != point.leader()
+                || Math.abs(point.second() - before.second()) >= BETWEEN_POINTS.toSeconds()) {
+            appendBounded(memberSeries.recent, point, POINTS);
+            if (point.up()) {
+                addSizePoint(memberSeries, point);
+            }
+        }
+    }
+
+    /// When the list is full, every other point goes, and new ones come half as often.
+    private static void addSizePoint(MemberSeries memberSeries, Past.Point point) {
+        var sizes = memberSeries.sizes;
+        if (!sizes.isEmpty() && point.second() - sizes.getLast().second() < memberSeries.secondsBetweenSizes) {
+            return;
+        }
+        if (sizes.size() == SIZES && memberSeries.secondsBetweenSizes * 2 * SIZES <= SIZES_KEPT.toSeconds()) {
+            for (var index = SIZES - 1; index > 0; index -= 2) {
+                sizes.remove(index);
+            }
+            memberSeries.secondsBetweenSizes *= 2;
+        }
+        appendBounded(sizes, point, SIZES);
+    }
+
+    private void addMetrics(MemberSeries memberSeries, Vitals vitals, Instant at) {
+        var started = vitals.latest().flatMap(Metrics::started);
+        if (started.isPresent()) {
+            if (memberSeries.started.isPresent() && !memberSeries.started.equals(started)) {
+                addEvent(at, "etcd on " + memberSeries.host + " was started anew.");
+            }
+            memberSeries.started = started;
+        }
+        var syncs = vitals.gained().map(gain -> gain.timesOf(Metric.WAL_FSYNC)).filter(times -> times.count() > 0);
+        memberSeries.fsyncMillis =
+                syncs.map(times -> (int) times.nearlyAllWithin().toMillis()).orElse(Past.Point.NOT_READ);
+        if (syncs.isEmpty()) {
+            return;
+        }
+        var slow = memberSeries.fsyncMillis > (memberSeries.slow ? SLOW_FSYNC_MILLIS / 2 : SLOW_FSYNC_MILLIS);
+        if (slow != memberSeries.slow && (slow || syncs.get().count() >= ENOUGH_SYNCS)) {
+            memberSeries.slow = slow;
+            addEvent(
+                    at,
+                    "fsync on " + memberSeries.host + (slow ? " rose to " : " fell to ")
+                            + Amounts.duration(Duration.ofMillis(memberSeries.fsyncMillis)) + ".");
+        }
+    }
+
+    synchronized void noteLeaderAndAlarms(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            if (!lostQuorum && leader.isPresent() && !seen.answered().isEmpty()) {
+                addEvent(seen.at(), "No member could read through a quorum.");
+                lostQuorum = true;
+            }
+            return;
+        }
+        if (lostQuorum) {
+            addEvent(seen.at(), "The quorum was back.");
+            lostQuorum = false;
+        }
+        var now = clear.member(clear.leader()).map(Member::where);
+        if (now.isPresent()) {
+            if (leader.isPresent() && !leader.equals(now)) {
+                addEvent(seen.at(), "The leader changed from " + leader.get() + " to " + now.get() + ".");
+            }
+            leader = now;
+        }
+        var raised = clear.alarms().stream().map(Alarm::kind).distinct().toList();
+        raised.stream()
+                .filter(kind -> !alarms.contains(kind))
+                .forEach(kind -> addEvent(seen.at(), "The alarm " + kind + " was up."));
+        alarms = raised;
+    }
+
+    /// Returns the fall, if the observation's new metrics show that most keys are gone since the last ones.
+    synchronized Optional<KeyFall> noteKeys(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return Optional.empty();
+        }
+        var before = counted.filter(then -> then.cluster().equals(clear.id())).map(ClusterKeyCount::count);
+        var now = KeyLoss.history(seen).map(KeyHistory::now);
+        now.ifPresent(count -> {
+            counted = Optional.of(new ClusterKeyCount(clear.id(), count));
+            deletion = deletion.filter(then -> then.fall().before().isHalvedAt(count));
+        });
+        return before.flatMap(had -> now.filter(has -> had.isHalvedAt(has) && has.revision() > had.revision())
+                .map(has -> new KeyFall(had, has, wasRangeDelete(seen, had))));
+    }
+
+    /// etcd counts one deletion for each key that goes alone or with its lease, and one for a whole range.
+    private static boolean wasRangeDelete(ClusterState seen, KeyCount had) {
+        // A member that caught up from a snapshot has counted no deletion, so the least figure holds.
+        var uncounted = seen.exam().endpoints().values().stream()
+                .flatMap(vitals -> vitals.gained().stream())
+                .filter(gain -> -2 * gain.of(Metric.KEYS).orElse(0L) > had.keys())
+                .mapToLong(gain -> -gain.of(Metric.KEYS).orElse(0L)
+                        - gain.of(Metric.DELETES).orElse(0L))
+                .min();
+        return 4 * uncounted.orElse(0) > had.keys();
+    }
+
+    synchronized Optional<KeyFall> massDeletion() {
+        return deletion.map(Past.Deletion::fall).filter(KeyFall::isInBulk);
+    }
+
+    synchronized void noteDeletion(Instant at, KeyFall fall) {
+        deletion = deletion.filter(known -> known.fall().isInBulk() && !fall.isInBulk())
+                .or(() -> counted.map(now -> new Past.Deletion(at, now.cluster(), fall)));
+        addEvent(
+                at,
+                "The number of keys fell from " + fall.before().keys() + " to "
+                        + fall.after().keys() + ".");
+    }
+
+    private void addEvent(Instant at, String text) {
+        appendBounded(events, new Past.Event(at, text), EVENTS);
+        eventsNoted++;
+    }
+
+    private static <T> void appendBounded(List<T> list, T newest, int most) {
+        list.add(newest);
+        if (list.size() > most) {
+            list.removeFirst();
+        }
+    }
+}

@@ -1,0 +1,303 @@
+package dev.quorate.core.watch.polling;
+
+import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.KeyLoss;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.port.store.AuditRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Polls the endpoints of one cluster. Metrics, certificates and findings are renewed only from time to time, and
+/// whenever something has changed.
+public final class EndpointPoller {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EndpointPoller.class);
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+    /// etcd logs each handshake that only reads its certificate as a rejected connection.
+    private static final Duration BETWEEN_HANDSHAKES = Duration.ofHours(1);
+
+    private static final Duration AFTER_A_CHANGE = Duration.ofMinutes(1);
+
+    /// Between two samples while one shows load, so that a single bad one calls nobody.
+    private static final Duration UNDER_LOAD = Duration.ofSeconds(30);
+
+    private final ClusterReader cluster;
+    private final ClusterReader briefly;
+    private final WatchEnvironment around;
+    private final Observer observer;
+    private final ClusterHistory history;
+    private final PollScheduler pollScheduler;
+
+    private final RevisionDropTracker revisions = new RevisionDropTracker();
+    private Optional<PollResult> last = Optional.empty();
+    private Duration sampleDue;
+    private volatile PollScheduler.QueueTicket ticket = new PollScheduler.QueueTicket();
+
+    private Optional<Duration> lastHandshakes = Optional.empty();
+
+    /// The first sample waits for `firstSample`, so that those of many clusters do not come at once.
+    public EndpointPoller(
+            ClusterReader cluster,
+            WatchEnvironment around,
+            ClusterHistory history,
+            PollScheduler pollScheduler,
+            Duration firstSample) {
+        this.cluster = LowLoadReader.forDiagnosis(cluster);
+        briefly = LowLoadReader.forPolling(cluster);
+        this.around = around;
+        observer = new Observer(around.clock());
+        this.history = history;
+        this.pollScheduler = pollScheduler;
+        sampleDue = around.clock().elapsed().plus(firstSample);
+    }
+
+    /// With `fresh`, the metrics are read even if they are not due. A cluster that `isSuspect` does not queue with the
+    /// others.
+    public PollResult poll(boolean fresh, boolean isSuspect) throws InterruptedException {
+        var hadLost = hasLostData();
+        var result = pollOnce(fresh, isSuspect);
+        // Another observation that overlapped this one may have stored a later revision.
+        return (hasLostData() && !hadLost) ? pollOnce(false, true) : result;
+    }
+
+    /// Lets a poll that waits for its turn go first. Any thread may call it.
+    public void prioritize() {
+        ticket.prioritize();
+    }
+
+    /// Whether the findings on load are too old to be judged by.
+    public boolean isSampleOverdue() {
+        return around.clock().elapsed().minus(sampleDue).compareTo(UNDER_LOAD) > 0;
+    }
+
+    private boolean hasScheduleChanged(ClusterState known) {
+        return !around.schedules().apply(known.name()).equals(known.schedule());
+    }
+
+    private boolean hasLostData() {
+        return last.filter(before -> !before.losses().isEmpty()).isPresent();
+    }
+
+    private PollResult pollOnce(boolean fresh, boolean isSuspect) throws InterruptedException {
+
+        var kind = last.map(before -> before.seen().answered().isEmpty()
+                        ? PollScheduler.Priority.AFTER_SILENCE
+                        : PollScheduler.Priority.CONNECTED)
+                .orElse(PollScheduler.Priority.FIRST);
+        var polled = pollScheduler.observeInTurn(isSuspect ? PollScheduler.Priority.SUSPECT : kind, ticket, () -> {
+            ticket = new PollScheduler.QueueTicket();
+            return observer.observe(briefly, Purpose.POLL);
+        });
+        var runs = around.runs().apply(polled.name());
+        var signs = changeSignature(polled, runs);
+        var now = around.clock().elapsed();
+        // Only some observations are stored, so the stored revision may be lower than both.
+        var higher = revisions.findHigher(polled).map(this::withPast);
+        var changed = higher.isPresent()
+                || last.filter(before -> !before.signs().equals(signs)).isPresent();
+        if (fresh || changed) {
+            sampleDue = now;
+        }
+        var sample = now.compareTo(sampleDue) >= 0
+                ? pollScheduler.trySample(
+                        (changed || isSuspect) ? PollScheduler.Priority.SUSPECT : kind,
+                        polled.answered().size(),
+                        () -> readVitals(polled, changed))
+                : Optional.<Map<Url, Vitals>>empty();
+        PollResult result;
+        if (sample.isPresent()) {
+            result = evaluateAnew(polled, runs, signs, sample.get(), true);
+            var isUnderLoad =
+                    result.findings().stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD);
+            sampleDue = now.plus(isUnderLoad ? UNDER_LOAD : pollScheduler.sampleInterval());
+        } else if (changed
+                || last.isEmpty()
+                || hasLostData()
+                || hasScheduleChanged(last.get().seen())) {
+            var known = last.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
+            result = evaluateAnew(polled, runs, signs, known, false);
+        } else {
+            result = reuseFindings(polled, last.get());
+        }
+        last = Optional.of(result);
+        return result;
+    }
+
+    private PollResult evaluateAnew(
+            ClusterState polled, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled)
+            throws InterruptedException {
+        var snapshots = cluster.etcd().snapshots();
+        var read = new ClusterState(polled.name(), polled.at(), polled.endpoints(), List.of(), snapshots)
+                .with(around.schedules().apply(polled.name()))
+                .with(new Examination(Map.of(), vitals, runs));
+        history.addObservation(read, sampled);
+        history.noteLeaderAndAlarms(read);
+        if (sampled) {
+            noteDeletion(read);
+        }
+        var seen = withPast(read);
+        return toResult(
+                seen,
+                Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past()))),
+                signs,
+                findDefragmenting(seen));
+    }
+
+    /// A record that cannot be read must not hide an outage.
+    private ClusterState withPast(ClusterState seen) {
+        try {
+            return around.remembering().apply(seen);
+        } catch (AuditRecord.StoreException e) {
+            LOG.warn("I watch {} without its past: {}", seen.name(), e.getMessage());
+            return seen;
+        }
+    }
+
+    private PollResult toResult(ClusterState seen, List<Finding> findings, String signs, Set<String> defragmenting) {
+        var planned = around.planned().apply(seen.name());
+        var losses = revisions.noteLosses(seen, planned);
+        return new PollResult(seen, findings, signs, defragmenting, planned, losses, history.massDeletion());
+    }
+
+    /// Only the history has the exact revision, and a compaction may come at any moment.
+    private void noteDeletion(ClusterState seen) throws InterruptedException {
+        var byMetrics = history.noteKeys(seen);
+        if (byMetrics.isPresent()) {
+            var counted = observer.observe(cluster, new Purpose.MoreDetails(seen), Set.of(Detail.KEY_HISTORY));
+            KeyLoss.confirmFall(byMetrics.get(), counted).ifPresent(fall -> history.noteDeletion(seen.at(), fall));
+        }
+    }
+
+    /// Who repeats `etcdctl defrag` after its timeout queues a second one, and the end of the first clears etcd's
+    /// flag. So a member counts for as long as it serves nothing but its metrics after a defragmentation.
+    private Set<String> findDefragmenting(ClusterState seen) {
+        if (PollResult.areAllHealthy(seen)) {
+            return Set.of();
+        }
+        var flagged = BlockedMember.endpoints(seen);
+        var before = last.map(PollResult::defragmenting).orElse(Set.of());
+        return seen.endpoints().stream()
+                .filter(view -> flagged.contains(view.endpoint())
+                        || (servesOnlyMetrics(view, seen)
+                                && (before.contains(view.endpoint().host()) || hasFinishedDefrag(view, seen))))
+                .map(view -> view.endpoint().host())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean servesOnlyMetrics(EndpointView view, ClusterState seen) {
+        return view instanceof EndpointView.Silent silent
+                && silent.kind() == EndpointView.Silence.TIMEOUT
+                && seen.exam().of(view.endpoint()).flatMap(Vitals::latest).isPresent();
+    }
+
+    private static boolean hasFinishedDefrag(EndpointView view, ClusterState seen) {
+        return seen.exam()
+                        .of(view.endpoint())
+                        .flatMap(Vitals::gained)
+                        .flatMap(gain -> gain.of(Metric.DEFRAGS))
+                        .orElse(0L)
+                > 0;
+    }
+
+    private PollResult reuseFindings(ClusterState polled, PollResult before) {
+        var known = before.seen();
+        var seen = new ClusterState(known.name(), polled.at(), polled.endpoints(), List.of(), known.snapshots())
+                .with(known.before())
+                .with(known.lineage())
+                .with(known.schedule())
+                .with(known.exam());
+        history.addObservation(seen, false);
+        return toResult(seen, before.findings(), before.signs(), before.defragmenting());
+    }
+
+    /// A member that defragments serves its metrics and nothing else, so one that is late is asked too.
+    private Map<Url, Vitals> readVitals(ClusterState polled, boolean changed) throws InterruptedException {
+        if (polled.answered().isEmpty() && polled.endpoints().size() > 1) {
+            return Map.of();
+        }
+        var ports = readCertificatesIfDue(polled, changed);
+        var read = new ConcurrentHashMap<Url, Vitals>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.invokeAll(polled.endpoints().stream()
+                    .filter(EndpointPoller::mayHaveMetrics)
+                    .map(view -> Executors.callable(() -> {
+                        read.put(view.endpoint(), readVitals(view.endpoint(), ports));
+                    }))
+                    .toList());
+        }
+        return read;
+    }
+
+    private static boolean mayHaveMetrics(EndpointView view) {
+        return switch (view) {
+            case EndpointView.Answered answered -> answered.status().version().generation() != Generation.V2;
+            case EndpointView.Silent silent -> silent.kind() == EndpointView.Silence.TIMEOUT;
+        };
+    }
+
+    /// A change may be a restart with new certificates.
+    private Examination readCertificatesIfDue(ClusterState polled, boolean changed) throws InterruptedException {
+        var now = around.clock().elapsed();
+        var due = lastHandshakes
+                .map(then -> now.minus(then).compareTo(changed ? AFTER_A_CHANGE : BETWEEN_HANDSHAKES) >= 0)
+                .orElse(true);
+        if (!due
+                || polled.endpoints().stream()
+                        .noneMatch(view -> view.endpoint().scheme().equals("https"))) {
+            return Examination.NONE;
+        }
+        lastHandshakes = Optional.of(now);
+        return observer.observe(cluster, new Purpose.MoreDetails(polled), Set.of(Detail.CERTIFICATES))
+                .exam();
+    }
+
+    private Vitals readVitals(Url endpoint, Examination ports) {
+        var read = ports.of(endpoint)
+                .filter(withPorts -> withPorts.latest().isPresent())
+                .orElseGet(() -> cluster.etcd().readVitals(endpoint, Set.of(Vitals.Part.METRICS), DEADLINE));
+        return last.flatMap(before -> before.seen().exam().of(endpoint))
+                .map(read::following)
+                .orElse(read);
+    }
+
+    private static String changeSignature(ClusterState seen, List<OpenRun> runs) {
+        var signs = new StringJoiner(" ");
+        for (var view : seen.endpoints()) {
+            switch (view) {
+                case EndpointView.Silent silent -> signs.add(silent.kind().name());
+                case EndpointView.Answered(_, _, var status, var reading) -> {
+                    signs.add(status.clusterId() + "/" + status.memberId() + "/" + status.version() + "/"
+                            + status.leader() + "/" + status.term());
+                    if (reading instanceof EndpointView.Current(_, var members, var alarms)) {
+                        signs.add(members.hashCode() + "/" + alarms);
+                    }
+                }
+            }
+        }
+        runs.stream().filter(OpenRun::isUnderWay).forEach(run -> signs.add(run.plan() + "/" + run.state()));
+        return signs.toString();
+    }
+}

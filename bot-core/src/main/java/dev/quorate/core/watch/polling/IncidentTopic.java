@@ -1,0 +1,54 @@
+package dev.quorate.core.watch.polling;
+
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+
+/// What one notice is about. Findings that people would call one incident share a topic, so that a cause which
+/// becomes clearer stays in its notice.
+public record IncidentTopic(String name) {
+
+    public static final IncidentTopic MEMBERS = new IncidentTopic("members");
+    public static final IncidentTopic SPACE = new IncidentTopic("space");
+    public static final IncidentTopic LOAD = new IncidentTopic("load");
+    public static final IncidentTopic CERTIFICATES = new IncidentTopic("certificates");
+    public static final IncidentTopic NETWORK = new IncidentTopic("network");
+
+    public static final IncidentTopic LATE = new IncidentTopic("late");
+    public static final IncidentTopic PAGING = new IncidentTopic("paging");
+    public static final IncidentTopic DELETED_KEYS = new IncidentTopic("keys-deleted");
+    public static final IncidentTopic DIFFERENT_DATA = new IncidentTopic("data-differs");
+    public static final IncidentTopic LATE_SNAPSHOT = new IncidentTopic("snapshot-late");
+
+    /// Whether it says nothing about any cluster.
+    public boolean isAboutBot() {
+        return equals(LATE) || equals(PAGING);
+    }
+
+    public boolean isAboutSnapshots() {
+        return name.startsWith("snapshot-");
+    }
+
+    /// Whether it is about the data as a whole, which any member with a quorum shows.
+    public boolean isAboutData() {
+        return equals(SPACE) || equals(DELETED_KEYS) || name.equals("corrupt-alarm");
+    }
+
+    /// Of a finding in a cluster whose members are all up.
+    public static IncidentTopic of(Finding finding) {
+        var code = finding.code().id();
+        if (Findings.isLostData(finding)) {
+            return MEMBERS;
+        }
+        if (code.equals("snapshot-members-differ")) {
+            return DIFFERENT_DATA;
+        }
+        if (finding.layer() == Layer.LOAD) {
+            return LOAD;
+        }
+        if (code.startsWith("quota-") || code.equals("never-compacted")) {
+            return SPACE;
+        }
+        return code.contains("certificate") ? CERTIFICATES : new IncidentTopic(code);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.quorate.core.watch.polling;
+
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.observe.access.HostNames;
+import dev.quorate.core.observe.access.RecentTimeouts;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.ForwardingEtcdReader;
+import dev.quorate.core.port.HostReader;
+import java.time.Duration;
+import java.util.List;
+
+/// A reader without the calls that put load on members. Nobody has asked for the watch's observations, so they must
+/// be harmless.
+record LowLoadReader(HostNames names, EtcdReader etcd, HostReader hosts, RecentTimeouts silences)
+        implements ClusterReader {
+    /// For an observation that finds causes.
+    static ClusterReader forDiagnosis(ClusterReader cluster) {
+        return new LowLoadReader(cluster.names(), new Etcd(cluster.etcd(), false), cluster.hosts(), cluster.silences());
+    }
+
+    /// For the poll of every few seconds, which keeps its connections and leaves the snapshots' folder alone.
+    static ClusterReader forPolling(ClusterReader cluster) {
+        return new LowLoadReader(
+                cluster.names(), new Etcd(cluster.etcd(), true), cluster.hosts(), new RecentTimeouts());
+    }
+
+    private record Etcd(EtcdReader etcd, boolean brief) implements ForwardingEtcdReader {
+        @Override
+        public EndpointView observe(Url endpoint, Duration deadline) {
+            return brief ? etcd.poll(endpoint, deadline) : etcd.observe(endpoint, deadline);
+        }
+
+        @Override
+        public DataHash hash(Url endpoint, long revision, Duration deadline) {
+            return new DataHash.Unable("writes wait while a member hashes its data");
+        }
+
+        @Override
+        public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
+            return new StoredMembers.Unread("that would read the whole database");
+        }
+
+        @Override
+        public List<Snapshot> snapshots() {
+            return brief ? List.of() : etcd.snapshots();
+        }
+    }
+}

@@ -1,0 +1,267 @@
+package dev.quorate.core.watch.polling;
+
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/// Shares the bot's processor among the clusters. Without it, a start or a short stall would begin thousands of
+/// observations at once, which would all miss their deadlines. With it, a bot that is short of time polls later, and
+/// blames no cluster.
+public final class PollScheduler {
+    /// A member's metrics need a handshake, and are a hundred times the size of all else that is read.
+    private static final int SAMPLES_A_SECOND = 5;
+
+    private static final int SAMPLES_AT_ONCE = 60;
+    private static final int POLLS_BETWEEN_SAMPLES = 3;
+    private static final int CONNECTED_AT_ONCE = 48;
+    private static final int SUSPECTS_AT_ONCE = 24;
+    private static final int CONNECTING_AT_ONCE = 2;
+    private static final int DIAGNOSES_AT_ONCE = 3;
+
+    /// An observation that takes longer, not counting the time in which the bot had no CPU, is waiting for the
+    /// network. It lets the next one begin.
+    private static final Duration TURN = Duration.ofSeconds(1);
+
+    /// So that observations of dead hosts cannot hold all turns of a starved bot.
+    private static final int MOST_TURNS = 10;
+
+    /// A bot that has lost this much of the last minute has to choose between its observations.
+    private static final Duration STARVED = Duration.ofSeconds(10);
+
+    private static final Duration GIVING_WAY = Duration.ofSeconds(2);
+
+    interface Work<T> {
+        T run() throws InterruptedException;
+    }
+
+    /// The place of one observation in its queue.
+    static final class QueueTicket {
+        private final CompletableFuture<Boolean> granted = new CompletableFuture<>();
+
+        void prioritize() {
+            granted.complete(false);
+        }
+    }
+
+    /// Each kind of observation waits only for its own kind.
+    enum Priority {
+        FIRST,
+        CONNECTED,
+        AFTER_SILENCE,
+        /// At a cluster whose connection has just broken, or whose fault is not yet told.
+        SUSPECT,
+        /// Finds out why a cluster has no quorum. That must not wait for the hosts of clusters that still serve.
+        OUTAGE;
+
+        boolean isUrgent() {
+            return this == SUSPECT || this == OUTAGE;
+        }
+    }
+
+    private final Semaphore first = new Semaphore(CONNECTING_AT_ONCE, true);
+    private final Semaphore connected = new Semaphore(CONNECTED_AT_ONCE, true);
+    private final Semaphore afterSilence = new Semaphore(CONNECTING_AT_ONCE, true);
+    private final Semaphore suspect = new Semaphore(SUSPECTS_AT_ONCE, true);
+    private final Semaphore urgentSamples = new Semaphore(CONNECTING_AT_ONCE, true);
+    private final Semaphore outage = new Semaphore(CONNECTING_AT_ONCE, true);
+    private final Semaphore diagnosing = new Semaphore(DIAGNOSES_AT_ONCE);
+
+    /// The ends of the observations under way that are urgent, or have outlasted a turn.
+    private final Set<CountDownLatch> pressing = ConcurrentHashMap.newKeySet();
+
+    private final Duration forAllSamples;
+    private final Duration every;
+    private final Clock clock;
+    private double samplesLeft = SAMPLES_AT_ONCE;
+    private Duration counted;
+
+    public PollScheduler(long endpoints, Duration every, Clock clock) {
+        // A fifth is left for the samples that a change asks for.
+        forAllSamples = Duration.ofMillis(1250 * endpoints / SAMPLES_A_SECOND);
+        this.every = every;
+        this.clock = clock;
+        counted = clock.elapsed();
+    }
+
+    public Duration sampleInterval() {
+        return Collections.max(List.of(forAllSamples, every.multipliedBy(POLLS_BETWEEN_SAMPLES)));
+    }
+
+    /// Returns when the cluster at this share of the list takes its first sample.
+    public Duration firstSampleDelay(int index, int of) {
+        return forAllSamples.multipliedBy(index).dividedBy(of);
+    }
+
+    <T> T observeInTurn(Priority kind, Work<T> observation) throws InterruptedException {
+        return observeInTurn(kind, new QueueTicket(), observation);
+    }
+
+    /// Waits for the observation's turn. If its ticket is hurried meanwhile, a routine observation goes on as a
+    /// SUSPECT one.
+    <T> T observeInTurn(Priority kind, QueueTicket ticket, Work<T> observation) throws InterruptedException {
+        var turns = switch (kind) {
+            case FIRST -> first;
+            case CONNECTED -> connected;
+            case AFTER_SILENCE -> afterSilence;
+            case SUSPECT -> suspect;
+            case OUTAGE -> outage;
+        };
+        if (kind.isUrgent()) {
+            turns.acquire();
+        } else if (!awaitRoutineTurn(turns, kind, ticket)) {
+            return observeInTurn(Priority.SUSPECT, observation);
+        }
+        return runInTurn(turns, kind, observation);
+    }
+
+    /// For reading the metrics of this many members after an observation of this kind. Empty if that has to wait.
+    /// Polls come before routine samples. Urgent samples have turns of their own, and borrow from the rate of the
+    /// others.
+    <T> Optional<T> trySample(Priority kind, int members, Work<T> sample) throws InterruptedException {
+        var turns = kind.isUrgent() ? urgentSamples : first;
+        // Unlike `tryAcquire()`, this does not pass those that wait.
+        var hasTurn = kind.isUrgent()
+                ? turns.tryAcquire(TURN.toMillis(), TimeUnit.MILLISECONDS)
+                : !connected.hasQueuedThreads() && !mustYield() && turns.tryAcquire(0, TimeUnit.SECONDS);
+        if (!hasTurn) {
+            return Optional.empty();
+        }
+        if (!takeSampleBudget(members, kind.isUrgent() ? SAMPLES_AT_ONCE : 0)) {
+            turns.release();
+            return Optional.empty();
+        }
+        return Optional.of(runInTurn(turns, kind, sample));
+    }
+
+    /// For an observation that logs in on hosts. Empty if too many are under way.
+    <T> Optional<T> tryDiagnose(Work<T> observation) throws InterruptedException {
+        if (!diagnosing.tryAcquire()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(observation.run());
+        } finally {
+            diagnosing.release();
+        }
+    }
+
+    private synchronized boolean takeSampleBudget(int members, int credit) {
+        var now = clock.elapsed();
+        samplesLeft =
+                Math.min(SAMPLES_AT_ONCE, samplesLeft + now.minus(counted).toMillis() * SAMPLES_A_SECOND / 1000.0);
+        counted = now;
+        if (samplesLeft + credit <= 0) {
+            return false;
+        }
+        samplesLeft -= members;
+        return true;
+    }
+
+    private <T> T runInTurn(Semaphore turns, Priority kind, Work<T> work) throws InterruptedException {
+        var ended = new CountDownLatch(1);
+        var turn = new CompletableFuture<Boolean>();
+        var _ = turn.thenRun(turns::release);
+        try {
+            if (kind.isUrgent()) {
+                pressing.add(ended);
+            }
+            Thread.startVirtualThread(() -> {
+                awaitTurnsEnd(ended);
+                turn.complete(true);
+            });
+            return work.run();
+        } finally {
+            ended.countDown();
+            pressing.remove(ended);
+            turn.complete(true);
+        }
+    }
+
+    /// Returns false, without a turn, if the ticket is hurried first.
+    private boolean awaitRoutineTurn(Semaphore turns, Priority kind, QueueTicket ticket) throws InterruptedException {
+        if (!mustYield() && turns.tryAcquire(0, TimeUnit.SECONDS)) {
+            return true;
+        }
+        var granted = ticket.granted;
+        // A semaphore's waiter cannot wait for anything else, so another thread stands in line.
+        var waiter = Thread.startVirtualThread(() -> queueForTurn(turns, kind, ticket));
+        try {
+            return granted.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a turn cannot fail", e);
+        } catch (InterruptedException e) {
+            if (!granted.complete(false) && granted.join()) {
+                turns.release();
+            }
+            throw e;
+        } finally {
+            waiter.interrupt();
+        }
+    }
+
+    private void queueForTurn(Semaphore turns, Priority kind, QueueTicket ticket) {
+        try {
+            turns.acquire();
+            try {
+                yieldToUrgent(kind);
+            } finally {
+                if (!ticket.granted.complete(true)) {
+                    turns.release();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean mustYield() {
+        return (!pressing.isEmpty() || first.hasQueuedThreads())
+                && clock.recentStall().compareTo(STARVED) >= 0;
+    }
+
+    /// A timeout counts only if the bot had the CPU meanwhile. If routine observations used all of it, a frozen
+    /// cluster would stay unknown. They are only slowed, because the next outage is among them. First observations
+    /// come before them too, because only a connection tells of a death by itself.
+    private void yieldToUrgent(Priority kind) throws InterruptedException {
+        if (!mustYield()) {
+            return;
+        }
+        if (kind == Priority.CONNECTED && first.hasQueuedThreads()) {
+            clock.pause(every);
+        }
+        var other = pressing.stream().findAny();
+        if (other.isPresent() && kind != Priority.FIRST) {
+            var _ = other.get().await(GIVING_WAY.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void awaitTurnsEnd(CountDownLatch ended) {
+        var left = TURN;
+        for (var count = 0; count < MOST_TURNS && left.isPositive() && ended.getCount() > 0; count++) {
+            var within = Collections.min(List.of(left, TURN));
+            left = clock.measureStall(() -> endsWithin(ended, within)).lost();
+            pressing.add(ended);
+        }
+        if (ended.getCount() == 0) {
+            pressing.remove(ended);
+        }
+    }
+
+    private static boolean endsWithin(CountDownLatch ended, Duration time) {
+        try {
+            return ended.await(time.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.quorate.core.watch.polling;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Place;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// All that the watch can reach besides the clusters. Nothing here starts a plan.
+///
+/// - `remembering`: adds to an observation how far the cluster's data once went
+/// - `schedules`: how a cluster's scheduled snapshots stand. It is asked at every observation, and never waits
+/// - `runs`: the open plans of a cluster
+/// - `planned`: what its run explains at this moment
+/// - `planners`: tell which advice would be refused
+/// - `rooms`: takes a notice for a place
+public record WatchEnvironment(
+        UnaryOperator<ClusterState> remembering,
+        Function<ClusterName, SnapshotScheduleState> schedules,
+        Function<ClusterName, List<OpenRun>> runs,
+        Function<ClusterName, ExpectedDisruption> planned,
+        Function<Inventory, Planner> planners,
+        BiConsumer<Place, Notice.Incident> rooms,
+        WatchStore notebook,
+        People people,
+        Clock clock) {}
