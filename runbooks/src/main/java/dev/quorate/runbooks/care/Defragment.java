@@ -36,7 +36,7 @@ public final class Defragment extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Pauses.planned(
+        return DefragmentSchedule.planIfAllowed(
                 ask,
                 seen,
                 now -> plan(now, "defragment " + ask.cluster(), now.health().voters()));
@@ -48,28 +48,30 @@ public final class Defragment extends BuiltInRunbook {
         var asked = MemberDatabase.ofVoters(now.seen(), now.health()).stream()
                 .filter(one -> voters.contains(one.member()))
                 .toList();
-        var pauses = Pauses.of(
+        var defragmentSchedule = DefragmentSchedule.of(
                 now,
                 asked.stream()
                         .filter(one -> one.isWorthShrinkingTo(one.usedBytes()))
                         .toList(),
                 MemberDatabase::usedBytes);
-        return notNow(now, refusals)
-                .or(() -> pauses.isEmpty() ? Optional.of(Pauses.notWorthIt(refusals, asked)) : pauses.refusal(refusals))
+        return refuseIfUnsafe(now, refusals)
+                .or(() -> defragmentSchedule.isEmpty()
+                        ? Optional.of(DefragmentSchedule.refuseTooLittleGain(refusals, asked))
+                        : defragmentSchedule.findRefusal(refusals))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> {
-                    var steps = new ArrayList<>(pauses.steps());
+                    var steps = new ArrayList<>(defragmentSchedule.steps());
                     var healthy = now.health().quorum().healthy();
                     steps.add(VerifySteps.votersHealthy(now.ask(), healthy, 60));
-                    var remarks = new ArrayList<>(pauses.remarks());
+                    var remarks = new ArrayList<>(defragmentSchedule.remarks());
                     if (voters.size() > 1) {
-                        remarks.addAll(pauses.leftOut());
+                        remarks.addAll(defragmentSchedule.explainSkippedMembers());
                     }
                     return now.planWithoutComparison(title, List.of(), remarks, steps);
                 });
     }
 
-    private static Optional<Refusal> notNow(PlanContext now, Refusals refusals) {
+    private static Optional<Refusal> refuseIfUnsafe(PlanContext now, Refusals refusals) {
         var health = now.health();
         if (health.isFull()) {
             return Optional.of(refusals.no(

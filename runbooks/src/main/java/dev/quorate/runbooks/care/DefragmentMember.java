@@ -30,7 +30,7 @@ public final class DefragmentMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Pauses.planned(ask, seen, now -> now.planForTarget(DefragmentMember::planFor));
+        return DefragmentSchedule.planIfAllowed(ask, seen, now -> now.planForTarget(DefragmentMember::planFor));
     }
 
     private static Planned planFor(PlanContext now, Member member) {

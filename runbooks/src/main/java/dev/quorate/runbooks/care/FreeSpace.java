@@ -26,6 +26,6 @@ public final class FreeSpace extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Pauses.planned(ask, seen, now -> new Freeing(now).planned());
+        return DefragmentSchedule.planIfAllowed(ask, seen, now -> new FreeSpacePlanner(now).plan());
     }
 }

@@ -55,33 +55,36 @@ public final class RestartMember extends BuiltInRunbook {
                 .keeps(url.address())
                 .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .filter(objection -> now.health().healthy(member) && objection.reason() != Guard.Reason.LEADER)
-                        .map(objection -> Restart.whileOneIsDown(now, refusals, objection.why(), objection.remedy())))
+                        .map(objection ->
+                                MemberRestart.refuseWhileOneIsDown(now, refusals, objection.why(), objection.remedy())))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(member)))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Leftovers.planOnCleanHost(
-                        now, url.address(), refusals, place -> planOn(now, member, place, refusals)));
+                        now, url.address(), refusals, place -> planOnHost(now, member, place, refusals)));
     }
 
-    private static Planned planOn(PlanContext now, Member member, EtcdHost place, Refusals refusals) {
+    private static Planned planOnHost(PlanContext now, Member member, EtcdHost place, Refusals refusals) {
         if (now.seen().holdsOutdatedLog(place.address())) {
             return refusals.no(
                     place.address() + " holds data from before a restore. It can never rejoin with that.",
                     Remedy.ofCommand("A replacement sets that data aside.", BotCommand.replace(place.address())));
         }
         if (now.health().healthy(member)) {
-            var restart = new Restart(now, member, place);
-            return restart.refusal(refusals).<Planned>map(refusal -> refusal).orElseGet(() -> whileUp(now, restart));
+            var restart = new MemberRestart(now, member, place);
+            return restart.findRefusal(refusals)
+                    .<Planned>map(refusal -> refusal)
+                    .orElseGet(() -> planWhileUp(now, restart));
         }
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
                 .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(member, now.health()))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> remembers(place)
+                .orElseGet(() -> hasIntactData(place)
                         ? now.planWithoutComparison(
                                 title(now, member),
                                 List.of(place.focus()),
                                 remarks(now, member),
-                                whileDown(now, member, place))
+                                stepsWhileDown(now, member, place))
                         : refusals.no(
                                 "The data on " + member.where()
                                         + " is gone, damaged or an older copy. Starting etcd like that can lose"
@@ -93,10 +96,10 @@ public final class RestartMember extends BuiltInRunbook {
         return "restart member " + member.where() + " in " + now.ask().cluster();
     }
 
-    private static Plan whileUp(PlanContext now, Restart restart) {
+    private static Plan planWhileUp(PlanContext now, MemberRestart restart) {
         var member = restart.member();
-        var upgrade = new Upgrade(now, List.of(restart));
-        var ends = upgrade.endsWith(restart);
+        var upgrade = new RollingUpgrade(now, List.of(restart));
+        var ends = upgrade.becomesFinalWith(restart);
         var steps = new ArrayList<Step>();
         if (ends) {
             steps.add(now.backup());
@@ -106,9 +109,9 @@ public final class RestartMember extends BuiltInRunbook {
         }
         steps.addAll(restart.steps(ends));
         return now.planWithoutComparison(
-                title(now, member) + upgrade.title(),
+                title(now, member) + upgrade.titleSuffix(),
                 List.of(restart.place().focus()),
-                Stream.of(upgrade.remarks(), restart.doubts(), remarks(now, member))
+                Stream.of(upgrade.remarks(), restart.describeUnknowns(), remarks(now, member))
                         .flatMap(List::stream)
                         .toList(),
                 steps);
@@ -121,7 +124,7 @@ public final class RestartMember extends BuiltInRunbook {
     }
 
     /// Checks that the member's data is intact. A wiped member that started from a static list has a log, but no keys.
-    private static boolean remembers(EtcdHost place) {
+    private static boolean hasIntactData(EtcdHost place) {
         return place.observedData()
                 .filter(data -> data.wal().isPresent()
                         && !data.damaged()
@@ -130,7 +133,7 @@ public final class RestartMember extends BuiltInRunbook {
                 .isPresent();
     }
 
-    private static List<Step> whileDown(PlanContext now, Member member, EtcdHost place) {
+    private static List<Step> stepsWhileDown(PlanContext now, Member member, EtcdHost place) {
         var steps = new ArrayList<Step>();
         if (now.leads(member) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(member));
@@ -138,7 +141,7 @@ public final class RestartMember extends BuiltInRunbook {
         steps.add(HostSteps.fence(place, Risk.CHANGING, new ClusterCheck.StillDown(member.id())));
         steps.add(HostSteps.unmaskForGood(
                 place, new DataCheck.DownWithoutMore(member.id(), place.address()), Risk.CHANGING));
-        steps.add(Restart.start(now, member, place));
+        steps.add(MemberRestart.startStep(now, member, place));
         return steps;
     }
 }

@@ -46,18 +46,18 @@ public final class RestartMembers extends BuiltInRunbook {
             var order = now.health().voters().stream()
                     .sorted(Comparator.comparing(now::leads).thenComparing(Member::where))
                     .toList();
-            return refusal(now, order, refusals)
+            return findRefusal(now, order, refusals)
                     .<Planned>map(refusal -> refusal)
                     .orElseGet(() -> planFor(now, order, List.of(), refusals));
         });
     }
 
-    private static Optional<Refusal> refusal(PlanContext now, List<Member> order, Refusals refusals) {
+    private static Optional<Refusal> findRefusal(PlanContext now, List<Member> order, Refusals refusals) {
         var first = order.getFirst();
         return order.stream()
                 .filter(member -> !now.health().healthy(member))
                 .findFirst()
-                .map(down -> Restart.whileOneIsDown(
+                .map(down -> MemberRestart.refuseWhileOneIsDown(
                         now,
                         refusals,
                         down.where() + " is down. I restart all members only while all are healthy.",
@@ -71,10 +71,12 @@ public final class RestartMembers extends BuiltInRunbook {
     }
 
     /// Checks one member after the other; `ready` are those that have passed.
-    private static Planned planFor(PlanContext now, List<Member> order, List<Restart> ready, Refusals refusals) {
+    private static Planned planFor(PlanContext now, List<Member> order, List<MemberRestart> ready, Refusals refusals) {
         if (ready.size() == order.size()) {
-            var upgrade = new Upgrade(now, ready);
-            return upgrade.uneven(refusals).<Planned>map(refusal -> refusal).orElseGet(() -> plan(now, ready, upgrade));
+            var upgrade = new RollingUpgrade(now, ready);
+            return upgrade.refuseMixedVersions(refusals)
+                    .<Planned>map(refusal -> refusal)
+                    .orElseGet(() -> plan(now, ready, upgrade));
         }
         var member = order.get(ready.size());
         var host = member.address();
@@ -84,15 +86,15 @@ public final class RestartMembers extends BuiltInRunbook {
                     "Restart them by hand, one at a time and the leader last.");
         }
         return Leftovers.planOnCleanHost(now, host, refusals, place -> {
-            var restart = new Restart(now, member, place);
+            var restart = new MemberRestart(now, member, place);
             var more = Stream.concat(ready.stream(), Stream.of(restart)).toList();
-            return restart.refusal(refusals)
+            return restart.findRefusal(refusals)
                     .<Planned>map(refusal -> refusal)
                     .orElseGet(() -> planFor(now, order, more, refusals));
         });
     }
 
-    private static Plan plan(PlanContext now, List<Restart> restarts, Upgrade upgrade) {
+    private static Plan plan(PlanContext now, List<MemberRestart> restarts, RollingUpgrade upgrade) {
         var steps = new ArrayList<Step>();
         if (upgrade.changesMinor()) {
             steps.add(now.backup());
@@ -103,7 +105,7 @@ public final class RestartMembers extends BuiltInRunbook {
                 var next = restart.equals(restarts.getFirst()) ? restarts.getLast() : restarts.getFirst();
                 steps.add(now.moveLeader(restart.member(), next.member()));
             }
-            steps.addAll(restart.steps(upgrade.endsWith(restart)));
+            steps.addAll(restart.steps(upgrade.becomesFinalWith(restart)));
         }
         // A restart with a larger quota is a cure for NOSPACE, and leaves that alarm raised.
         steps.add(
@@ -117,10 +119,10 @@ public final class RestartMembers extends BuiltInRunbook {
         var remarks = new ArrayList<>(upgrade.remarks());
         remarks.add("I stop at the first member that would not come back or does not catch up. Clients that know"
                 + " only one member, as kubeadm's API server does, get no answer while that one restarts.");
-        restarts.forEach(restart -> remarks.addAll(restart.doubts()));
+        restarts.forEach(restart -> remarks.addAll(restart.describeUnknowns()));
         remarks.addAll(HostWarnings.of(now.seen()));
         return now.planWithoutComparison(
-                "restart the members of " + now.ask().cluster() + upgrade.title(),
+                "restart the members of " + now.ask().cluster() + upgrade.titleSuffix(),
                 restarts.stream().map(restart -> restart.place().focus()).toList(),
                 remarks,
                 steps);

@@ -15,7 +15,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
-import dev.quorate.runbooks.care.Restart;
+import dev.quorate.runbooks.care.MemberRestart;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -113,7 +113,7 @@ record MemberStarts(Renewal renewal, Refusals refusals) {
             if (now.mayLead(member) && now.generation() == Generation.V3) {
                 steps.add(now.moveLeaderFrom(member));
             }
-            steps.addAll(new Restart(now, member, place).steps(false));
+            steps.addAll(new MemberRestart(now, member, place).steps(false));
             return steps;
         }
         return List.of(

@@ -29,17 +29,17 @@ import java.util.List;
 import java.util.Optional;
 
 /// The restart of one healthy member, alone or as a part of `restart members`.
-public record Restart(PlanContext now, Member member, EtcdHost place) {
+public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
     private static final int START_SECONDS = 120;
     /// As long as kubeadm's startup probe waits.
     private static final int POD_START_SECONDS = 250;
 
-    Optional<VersionStep> step() {
+    Optional<VersionStep> versionChange() {
         return VersionStep.of(now.seen(), member, place.address());
     }
 
     /// Returns why this member must not be stopped: it might not start again.
-    Optional<Refusal> refusal(Refusals refusals) {
+    Optional<Refusal> findRefusal(Refusals refusals) {
         var guards = new HostGuards(refusals, now.seen(), place);
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
@@ -51,7 +51,7 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
     }
 
     /// Refuses because another member is down. Where its cause is known, its cure replaces `otherwise`.
-    static Refusal whileOneIsDown(PlanContext now, Refusals refusals, String why, Remedy otherwise) {
+    static Refusal refuseWhileOneIsDown(PlanContext now, Refusals refusals, String why, Remedy otherwise) {
         return Findings.detect(now.seen()).stream()
                 .filter(found -> found.matters() && !found.cures().isEmpty())
                 .filter(found -> now.health().voters().stream()
@@ -62,7 +62,7 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
     }
 
     /// Describes what the preflight check of the next start could not find out.
-    List<String> doubts() {
+    List<String> describeUnknowns() {
         var at = place.address();
         var doubts = new ArrayList<>(now.seen()
                 .exam()
@@ -80,7 +80,7 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
     public List<Step> steps(boolean ends) {
         var at = place.address();
         var unit = place.unit().name();
-        var version = step().map(known -> known.to().toString()).orElse("");
+        var version = versionChange().map(known -> known.to().toString()).orElse("");
         var stop = new Step(
                 "Stop and mask " + unit + " on " + at + ", if it will come back",
                 Risk.CHANGING,
@@ -97,9 +97,9 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
                 stop,
                 HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING),
                 ends
-                        ? start(now, member, place)
-                                .finishingUpgrade(step().orElseThrow().to())
-                        : start(now, member, place),
+                        ? startStep(now, member, place)
+                                .finishingUpgrade(versionChange().orElseThrow().to())
+                        : startStep(now, member, place),
                 VerifySteps.that(
                         now.ask(),
                         "Wait until " + at + " has caught up",
@@ -107,7 +107,7 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
                         START_SECONDS));
     }
 
-    static Step start(PlanContext now, Member member, EtcdHost place) {
+    static Step startStep(PlanContext now, Member member, EtcdHost place) {
         var at = place.address();
         var url = member.peerUrls().getFirst();
         var holdsLog = new HostCheck.HoldsLog(

@@ -40,7 +40,7 @@ import java.util.function.ToLongFunction;
 /// says.
 ///
 /// - `areSure`: false if a compaction comes first and nobody knows what it leaves. The sizes are upper bounds then.
-record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
+record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSure) {
 
     /// kube-apiserver fails its own check of etcd after this.
     private static final Duration API_SERVER = Duration.ofSeconds(2);
@@ -49,30 +49,31 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
     private static final Duration LEASE = Duration.ofSeconds(10);
 
     /// `bytes` is what the member has to copy.
-    record Pause(MemberDatabase of, long bytes) {
-        Duration time() {
+    record MemberPause(MemberDatabase of, long bytes) {
+        Duration duration() {
             return of.pauseFor(bytes);
         }
     }
 
-    static Pauses of(PlanContext now, List<MemberDatabase> members, ToLongFunction<MemberDatabase> copied) {
+    static DefragmentSchedule of(PlanContext now, List<MemberDatabase> members, ToLongFunction<MemberDatabase> copied) {
         var order = Comparator.comparing((MemberDatabase one) -> now.leads(one.member()))
                 .thenComparing(MemberDatabase::where);
-        return new Pauses(
+        return new DefragmentSchedule(
                 now,
                 members.stream()
                         .sorted(order)
-                        .map(one -> new Pause(one, copied.applyAsLong(one)))
+                        .map(one -> new MemberPause(one, copied.applyAsLong(one)))
                         .toList(),
                 true);
     }
 
-    static Pauses unsure(PlanContext now, List<MemberDatabase> members) {
-        return new Pauses(now, of(now, members, MemberDatabase::usedBytes).all(), false);
+    static DefragmentSchedule withUpperBounds(PlanContext now, List<MemberDatabase> members) {
+        return new DefragmentSchedule(
+                now, of(now, members, MemberDatabase::usedBytes).all(), false);
     }
 
     /// Makes the plan unless something forbids every defragmentation.
-    static Planned planned(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
+    static Planned planIfAllowed(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
         var refusals = Refusals.nothingFor(ask);
         var blocked = BlockedMember.endpoints(seen);
         if (!blocked.isEmpty()) {
@@ -86,10 +87,12 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
         return Plans.withQuorum(
                 ask,
                 seen,
-                now -> inCluster(now, refusals).<Planned>map(refusal -> refusal).orElseGet(() -> plan.apply(now)));
+                now -> refuseCorruptOrBlocked(now, refusals)
+                        .<Planned>map(refusal -> refusal)
+                        .orElseGet(() -> plan.apply(now)));
     }
 
-    private static Optional<Refusal> inCluster(PlanContext now, Refusals refusals) {
+    private static Optional<Refusal> refuseCorruptOrBlocked(PlanContext now, Refusals refusals) {
         if (now.health().isCorrupt()) {
             return Optional.of(refusals.no(
                     "The alarm CORRUPT is raised. No database should be rewritten before it is known which one is"
@@ -104,7 +107,7 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
                                 + BotCommand.diagnose(blocked.member().address()) + "."));
     }
 
-    static Refusal notWorthIt(Refusals refusals, List<MemberDatabase> asked) {
+    static Refusal refuseTooLittleGain(Refusals refusals, List<MemberDatabase> asked) {
         var best = asked.stream()
                 .max(Comparator.comparingLong(MemberDatabase::freeBytes))
                 .orElseThrow();
@@ -119,18 +122,20 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
     }
 
     List<MemberDatabase> members() {
-        return all.stream().map(Pause::of).toList();
+        return all.stream().map(MemberPause::of).toList();
     }
 
     /// Where sizes are only upper bounds, the checks before each step decide instead.
-    Optional<Refusal> refusal(Refusals refusals) {
+    Optional<Refusal> findRefusal(Refusals refusals) {
         return all.stream()
-                .flatMap(one ->
-                        disk(one, refusals).or(() -> probe(one, refusals)).or(() -> release(one, refusals)).stream())
+                .flatMap(one -> checkDiskSpace(one, refusals)
+                        .or(() -> checkLivenessLimit(one, refusals))
+                        .or(() -> checkEtcdVersion(one, refusals))
+                        .stream())
                 .findFirst();
     }
 
-    private Optional<Refusal> disk(Pause one, Refusals refusals) {
+    private Optional<Refusal> checkDiskSpace(MemberPause one, Refusals refusals) {
         var needed = MemberDatabase.diskNeededFor(areSure ? one.bytes() : 0);
         return one.of()
                 .diskBytes()
@@ -143,17 +148,18 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
                                 "Make room on that disk, but delete nothing in etcd's `member` directory.")));
     }
 
-    private Optional<Refusal> probe(Pause one, Refusals refusals) {
+    private Optional<Refusal> checkLivenessLimit(MemberPause one, Refusals refusals) {
         return one.of()
-                .findExceededLimit(one.time())
+                .findExceededLimit(one.duration())
                 .filter(_ -> areSure)
                 .map(limit -> refusals.no(
-                        one.of().where() + " would not answer for about " + Amounts.seconds(one.time())
+                        one.of().where() + " would not answer for about " + Amounts.seconds(one.duration())
                                 + ", or twice as long on a slow disk. " + limit.describe() + ".",
-                        "Work on one member at a time, while all others are healthy. " + byHand(limit, one.of())));
+                        "Work on one member at a time, while all others are healthy. "
+                                + describeManualWay(limit, one.of())));
     }
 
-    private static String byHand(PauseLimit limit, MemberDatabase one) {
+    private static String describeManualWay(PauseLimit limit, MemberDatabase one) {
         var online = " Then run `etcdctl --endpoints=" + one.endpoint()
                 + " --command-timeout=30m defrag` with your certificates.";
         var offline = "Stop k3s on that server, run `etcdutl defrag --data-dir /var/lib/rancher/k3s/server/db/etcd`"
@@ -172,7 +178,7 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
     }
 
     /// Refuses a release that can damage its data in a defragmentation, unless writes are refused already.
-    private Optional<Refusal> release(Pause one, Refusals refusals) {
+    private Optional<Refusal> checkEtcdVersion(MemberPause one, Refusals refusals) {
         var row = VersionEffect.DEFRAG_CRASH_PARTS_REVISIONS;
         var version = one.of().version();
         return Optional.of(version)
@@ -187,7 +193,7 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
         var steps = new ArrayList<Step>();
         for (var one : all) {
             var member = one.of().member();
-            var heir = heir(member);
+            var heir = chooseNextLeader(member);
             if (now.leads(member) && heir.isPresent()) {
                 steps.add(now.handOverLead(member, heir.get(), new ClusterCheck.LedByAnother(member.id())));
             }
@@ -200,16 +206,16 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
                             member.id(),
                             one.of().endpoint(),
                             heir.map(Member::id).orElse(MemberId.NOBODY),
-                            one.time().toMillis()),
+                            one.duration().toMillis()),
                     new SpaceCheck.Shrunk(member.id(), one.of().fileBytes()),
                     new Undo.NotNeeded(),
-                    Math.clamp(10 * one.time().toSeconds(), 300, 3600)));
+                    Math.clamp(10 * one.duration().toSeconds(), 300, 3600)));
         }
         return steps;
     }
 
     /// Prefers a voter that is done or needs no turn, so that the lead moves only once.
-    private Optional<Member> heir(Member member) {
+    private Optional<Member> chooseNextLeader(Member member) {
         var order = members().stream().map(MemberDatabase::member).toList();
         return now.health().healthyVoters().stream()
                 .filter(other -> !other.equals(member))
@@ -223,13 +229,13 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
 
     List<String> remarks() {
         var remarks = new ArrayList<String>();
-        all.forEach(one -> remarks.add(gain(one)));
+        all.forEach(one -> remarks.add(describeGain(one)));
         var unseen = members().stream()
                 .filter(one -> one.diskBytes().isEmpty())
                 .map(MemberDatabase::where)
                 .toList();
         if (!unseen.isEmpty()) {
-            var most = all.stream().mapToLong(Pause::bytes).max().orElseThrow();
+            var most = all.stream().mapToLong(MemberPause::bytes).max().orElseThrow();
             remarks.add("WARNING: I cannot see the data disk of " + String.join(", ", unseen) + ". Check that "
                     + Amounts.plural(unseen.size(), "it", "each") + " has "
                     + Amounts.bytes(MemberDatabase.diskNeededFor(most))
@@ -248,31 +254,31 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
         members().stream()
                 .filter(one -> now.leads(one.member())
                         && now.health().quorum().healthy() > 1
-                        && heir(one.member()).isEmpty())
+                        && chooseNextLeader(one.member()).isEmpty())
                 .forEach(one -> remarks.add(
                         "WARNING: I do not move the lead during an upgrade or a change of members. No client can renew"
                                 + " a lease while "
                                 + one.where() + " is blocked."));
-        remarks.add(clients());
+        remarks.add(describeClientImpact());
         return remarks;
     }
 
-    private String gain(Pause one) {
+    private String describeGain(MemberPause one) {
         var file = one.of().fileBytes();
         return areSure
                 ? one.of().where() + " frees " + Amounts.bytes(file - one.bytes()) + " of " + Amounts.bytes(file)
-                        + ", and does not answer for about " + Amounts.seconds(one.time()) + "."
+                        + ", and does not answer for about " + Amounts.seconds(one.duration()) + "."
                 : one.of().where() + " frees " + Amounts.bytes(file - one.bytes()) + " of " + Amounts.bytes(file)
                         + ", and all that the compaction drops. It does not answer for up to about "
-                        + Amounts.seconds(one.time()) + ".";
+                        + Amounts.seconds(one.duration()) + ".";
     }
 
-    private String clients() {
+    private String describeClientImpact() {
         if (now.health().quorum().healthy() == 1) {
             return "WARNING: No other member serves meanwhile, so all clients wait.";
         }
         var longest = all.stream()
-                .map(Pause::time)
+                .map(MemberPause::duration)
                 .filter(_ -> MemberDatabase.servesKubernetes(now.seen()).orElse(false))
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
@@ -288,7 +294,7 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
     }
 
     /// Says why the other members get no turn.
-    List<String> leftOut() {
+    List<String> explainSkippedMembers() {
         var taken = members().stream().map(MemberDatabase::member).toList();
         return now.health().members().stream()
                 .filter(member -> !taken.contains(member))

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The plan of `free space` for one observation.
-final class Freeing {
+final class FreeSpacePlanner {
     /// A database that still fills this much of its quota raises the alarm again at once.
     private static final int FULL_PERCENT = 97;
 
@@ -42,7 +42,7 @@ final class Freeing {
     /// under NOSPACE it cannot.
     private final boolean compacts;
 
-    Freeing(PlanContext now) {
+    FreeSpacePlanner(PlanContext now) {
         this.now = now;
         health = now.health();
         refusals = new Refusals("I did not plan to free space in " + now.ask().cluster() + ".");
@@ -60,30 +60,37 @@ final class Freeing {
         return MemberDatabase.servesKubernetes(now.seen()).equals(Optional.of(false));
     }
 
-    Planned planned() {
+    Planned plan() {
         var isKnown = !compacts || usage.isPresent();
         var worthIt = voters.stream()
-                .filter(one -> (health.isFull() ? !one.hasRoom() : !isKnown) || one.isWorthShrinkingTo(left(one)))
+                .filter(one ->
+                        (health.isFull() ? !one.hasRoom() : !isKnown) || one.isWorthShrinkingTo(bytesToCopy(one)))
                 .toList();
-        var pauses = isKnown ? Pauses.of(now, worthIt, this::left) : Pauses.unsure(now, worthIt);
-        return liveDataFills()
-                .or(this::fullLearner)
-                .or(() ->
-                        pauses.isEmpty() && !health.isFull() ? Optional.of(nothingToFree()) : pauses.refusal(refusals))
+        var defragmentSchedule = isKnown
+                ? DefragmentSchedule.of(now, worthIt, this::bytesToCopy)
+                : DefragmentSchedule.withUpperBounds(now, worthIt);
+        return refuseIfLiveDataFills()
+                .or(this::refuseFullLearner)
+                .or(() -> defragmentSchedule.isEmpty() && !health.isFull()
+                        ? Optional.of(refuseTooLittleGain())
+                        : defragmentSchedule.findRefusal(refusals))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> now.planWithoutComparison(
-                        "free space in " + now.ask().cluster(), List.of(), remarks(pauses), steps(pauses)));
+                        "free space in " + now.ask().cluster(),
+                        List.of(),
+                        remarks(defragmentSchedule),
+                        steps(defragmentSchedule)));
     }
 
     /// The bytes that this member will have to copy.
-    private long left(MemberDatabase one) {
+    private long bytesToCopy(MemberDatabase one) {
         return usage.filter(_ -> compacts)
                 .map(read -> Math.min(one.usedBytes(), read.leastBytes()))
                 .orElse(one.usedBytes());
     }
 
     /// Refuses if live keys alone fill the quota: a compaction would drop the history and not end the alarm.
-    private Optional<Refusal> liveDataFills() {
+    private Optional<Refusal> refuseIfLiveDataFills() {
         return usage.filter(_ -> health.isFull())
                 .flatMap(read -> voters.stream()
                         .filter(one -> one.fills(read.leastBytes(), FULL_PERCENT))
@@ -101,7 +108,7 @@ final class Freeing {
     }
 
     /// Any member whose file is full raises the alarm at the next write.
-    private Optional<Refusal> fullLearner() {
+    private Optional<Refusal> refuseFullLearner() {
         return health.learners().stream()
                 .flatMap(learner -> MemberDatabase.of(now.seen(), learner).stream())
                 .filter(one -> health.isFull() && one.fills(one.fileBytes(), FULL_PERCENT))
@@ -115,18 +122,18 @@ final class Freeing {
                                 .thenCommand("Then free the space.", BotCommand.FREE_SPACE)));
     }
 
-    private Refusal nothingToFree() {
+    private Refusal refuseTooLittleGain() {
         var fullest = voters.stream()
                 .max(Comparator.comparingLong(MemberDatabase::fileBytes))
                 .orElseThrow();
         return refusals.no(
-                "It would free only " + Amounts.bytes(fullest.fileBytes() - left(fullest)) + " of "
+                "It would free only " + Amounts.bytes(fullest.fileBytes() - bytesToCopy(fullest)) + " of "
                         + Amounts.bytes(fullest.fileBytes()) + ", and no alarm is raised."
-                        + leftToKubernetes().map(" "::concat).orElse(""),
+                        + explainNoCompaction().map(" "::concat).orElse(""),
                 Remedy.ofCommand("See what fills the database.", BotCommand.SPACE));
     }
 
-    private Optional<String> leftToKubernetes() {
+    private Optional<String> explainNoCompaction() {
         return compacts || isWithoutKubernetes()
                 ? Optional.empty()
                 : Optional.of(
@@ -135,15 +142,15 @@ final class Freeing {
                                 : "I do not compact, because I could not tell whether Kubernetes does that here.");
     }
 
-    private Remarks remarks(Pauses pauses) {
+    private Remarks remarks(DefragmentSchedule defragmentSchedule) {
         var remarks = new Remarks.Builder();
-        if (pauses.isEmpty()) {
+        if (defragmentSchedule.isEmpty()) {
             remarks.add(
                     Remark.Kind.CAUSE,
                     "The alarm NOSPACE is still raised, so etcd refuses writes. The members that are up have room"
                             + " below their quota.");
         } else {
-            remarks.addAll(shrinking(pauses));
+            remarks.addAll(shrinkRemarks(defragmentSchedule));
         }
         health.voters().stream()
                 .filter(member -> !health.healthy(member) && health.isFull())
@@ -156,7 +163,7 @@ final class Freeing {
         return remarks.build();
     }
 
-    private Remarks shrinking(Pauses pauses) {
+    private Remarks shrinkRemarks(DefragmentSchedule defragmentSchedule) {
         var remarks = new Remarks.Builder();
         if (health.isFull()) {
             remarks.add(Remark.Kind.CAUSE, "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
@@ -164,7 +171,7 @@ final class Freeing {
         if (compacts) {
             KeyLoss.in(now.seen())
                     .filter(KeyLoss::isInHistory)
-                    .map(Freeing::destroying)
+                    .map(FreeSpacePlanner::warnOfDeletedKeys)
                     .ifPresent(remarks::add);
             remarks.add(
                     "WARNING: The history before revision " + health.revision() + " is dropped. A client that watches"
@@ -173,14 +180,14 @@ final class Freeing {
                                     ? " Kubernetes cannot compact while the alarm is raised; its API servers list anew."
                                     : ""));
         }
-        leftToKubernetes().ifPresent(remarks::add);
-        remarks.addAll(pauses.remarks());
-        remarks.addAll(pauses.leftOut());
+        explainNoCompaction().ifPresent(remarks::add);
+        remarks.addAll(defragmentSchedule.remarks());
+        remarks.addAll(defragmentSchedule.explainSkippedMembers());
         return remarks.build();
     }
 
     /// No refusal, because deleting keys and then compacting is how a full database is emptied.
-    private static Remark destroying(KeyLoss loss) {
+    private static Remark warnOfDeletedKeys(KeyLoss loss) {
         return Remark.of(
                 Remark.Kind.DELETED_KEYS,
                 "This plan destroys deleted keys. "
@@ -195,12 +202,12 @@ final class Freeing {
                         + " If the deletion was a mistake, deny this plan and ask " + BotCommand.DIAGNOSE + ".");
     }
 
-    private List<Step> steps(Pauses pauses) {
+    private List<Step> steps(DefragmentSchedule defragmentSchedule) {
         var steps = new ArrayList<Step>();
         if (compacts) {
-            pauses.members().forEach(one -> steps.add(compact(one, steps.isEmpty())));
+            defragmentSchedule.members().forEach(one -> steps.add(compactStep(one, steps.isEmpty())));
         }
-        steps.addAll(pauses.steps());
+        steps.addAll(defragmentSchedule.steps());
         steps.add(new Step(
                 "Disarm the alarm NOSPACE" + (health.isFull() ? "" : " if it is raised"),
                 Risk.CHANGING,
@@ -217,7 +224,7 @@ final class Freeing {
 
     /// The first call compacts all members. Each works at its own pace, and a defragmentation would copy whatever it
     /// has not removed yet. So the others are asked too.
-    private Step compact(MemberDatabase one, boolean isFirst) {
+    private Step compactStep(MemberDatabase one, boolean isFirst) {
         return new Step(
                 isFirst ? "Compact to revision " + health.revision() : "Wait until " + one.where() + " has compacted",
                 isFirst ? Risk.DESTRUCTIVE : Risk.CHANGING,

@@ -25,52 +25,58 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What these restarts, in this order, do to the cluster's version, and what the approver must know about that.
-record Upgrade(PlanContext now, List<Restart> restarts) {
+record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
     /// From these releases on, a cluster with authentication demands a login for the member list and for leases.
     private static final List<Version> STRICTER_LOGINS =
             List.of(new Version(3, 4, 42), new Version(3, 5, 28), new Version(3, 6, 9));
 
-    private Stream<VersionStep> steps() {
-        return restarts.stream().flatMap(restart -> restart.step().stream());
+    private Stream<VersionStep> versionSteps() {
+        return restarts.stream().flatMap(restart -> restart.versionChange().stream());
     }
 
-    private List<VersionStep> changes() {
-        return steps().filter(step -> step.kind() != Kind.NONE).distinct().toList();
+    private List<VersionStep> versionChanges() {
+        return versionSteps()
+                .filter(step -> step.kind() != Kind.NONE)
+                .distinct()
+                .toList();
     }
 
-    private Optional<VersionStep> minor() {
-        return steps().filter(step -> step.kind() == Kind.NEXT_MINOR).min(Comparator.comparing(VersionStep::from));
+    private Optional<VersionStep> findMinorUpgrade() {
+        return versionSteps()
+                .filter(step -> step.kind() == Kind.NEXT_MINOR)
+                .min(Comparator.comparing(VersionStep::from));
     }
 
     /// The end of the plan's title.
-    String title() {
-        var targets = changes().stream()
+    String titleSuffix() {
+        var targets = versionChanges().stream()
                 .map(VersionStep::to)
                 .distinct()
                 .sorted()
                 .map(Version::toString)
                 .toList();
-        var isUp = changes().stream().allMatch(step -> step.to().compareTo(step.from()) > 0);
+        var isUp = versionChanges().stream().allMatch(step -> step.to().compareTo(step.from()) > 0);
         return targets.isEmpty()
                 ? ""
                 : (isUp ? " and upgrade to etcd " : " with etcd ") + String.join(" and ", targets);
     }
 
     boolean changesMinor() {
-        return minor().isPresent();
+        return findMinorUpgrade().isPresent();
     }
 
     /// Whether no member runs the old minor version after this restart.
-    boolean endsWith(Restart restart) {
-        return last().equals(Optional.of(restart));
+    boolean becomesFinalWith(MemberRestart restart) {
+        return findFinalRestart().equals(Optional.of(restart));
     }
 
-    private Optional<Restart> last() {
+    private Optional<MemberRestart> findFinalRestart() {
         var restarted = new HashSet<Address>();
         for (var restart : restarts) {
             var host = restart.place().address();
             var start = StartRequest.toRejoin(host, now.seen()).after(restarted);
-            if (restart.step().isPresent() && StartGate.forecast(start, now.seen()) instanceof StartVerdict.Final) {
+            if (restart.versionChange().isPresent()
+                    && StartGate.forecast(start, now.seen()) instanceof StartVerdict.Final) {
                 return Optional.of(restart);
             }
             restarted.add(host);
@@ -79,14 +85,17 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
     }
 
     /// A restart of all members must not end with two minor versions.
-    Optional<Refusal> uneven(Refusals refusals) {
-        var lines = steps().map(step -> VersionStep.line(step.to())).distinct().count();
-        if (lines < 2 && (minor().isEmpty() || steps().count() == restarts.size())) {
+    Optional<Refusal> refuseMixedVersions(Refusals refusals) {
+        var lines = versionSteps()
+                .map(step -> VersionStep.line(step.to()))
+                .distinct()
+                .count();
+        if (lines < 2 && (findMinorUpgrade().isEmpty() || versionSteps().count() == restarts.size())) {
             return Optional.empty();
         }
         var installed = restarts.stream()
                 .map(one -> one.place().address() + " has "
-                        + one.step().map(step -> step.to().toString()).orElse("one that I cannot read"))
+                        + one.versionChange().map(step -> step.to().toString()).orElse("one that I cannot read"))
                 .sorted()
                 .collect(Collectors.joining(", "));
         return Optional.of(refusals.no(
@@ -96,28 +105,31 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
 
     List<String> remarks() {
         var remarks = new LinkedHashSet<String>();
-        changes().forEach(step -> remarks.add(announcement(step)));
-        minor().ifPresent(step -> {
-            remarks.add(wayBack(step));
-            steps().filter(one -> one.kind() == Kind.NEXT_MINOR).forEach(one -> remarks.addAll(traps(one)));
-            restarts.forEach(restart -> ignored(restart).ifPresent(remarks::add));
+        versionChanges().forEach(step -> remarks.add(describeChange(step)));
+        findMinorUpgrade().ifPresent(step -> {
+            remarks.add(describeRollback(step));
+            versionSteps()
+                    .filter(one -> one.kind() == Kind.NEXT_MINOR)
+                    .forEach(one -> remarks.addAll(describePitfalls(one)));
+            restarts.forEach(restart -> warnOfIgnoredSettings(restart).ifPresent(remarks::add));
         });
-        changes().stream()
-                .filter(step -> wantsLogins(step.to()) && !wantsLogins(step.from()))
+        versionChanges().stream()
+                .filter(step -> requiresLogins(step.to()) && !requiresLogins(step.from()))
                 .findFirst()
                 .ifPresent(step -> remarks.add("If authentication is on, etcd " + step.to()
                         + " demands a login for the member list and for renewing leases. Patroni needs"
                         + " 4.1.1 for that."));
-        steps().map(VersionStep::to)
+        versionSteps()
+                .map(VersionStep::to)
                 .flatMap(to -> VersionEffect.of(to, VersionEffect.Moment.ANY_TIME).stream()
                         .map(row -> row.words(to)))
                 .forEach(words -> remarks.add("WARNING: " + words + "."));
         return List.copyOf(remarks);
     }
 
-    private String announcement(VersionStep step) {
+    private String describeChange(VersionStep step) {
         var hosts = restarts.stream()
-                .filter(one -> one.step().equals(Optional.of(step)))
+                .filter(one -> one.versionChange().equals(Optional.of(step)))
                 .map(one -> one.place().address().value())
                 .sorted()
                 .collect(Collectors.joining(", "));
@@ -127,10 +139,11 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
                 + (step.kind() == Kind.NEWER_PATCH ? " To go back, install that again and restart." : "");
     }
 
-    private String wayBack(VersionStep step) {
+    private String describeRollback(VersionStep step) {
         var line = VersionStep.line(step.to());
         var before = "install " + step.from() + " again and restart";
-        return last().map(last -> "WARNING: The way back ends with the restart of "
+        return findFinalRestart()
+                .map(last -> "WARNING: The way back ends with the restart of "
                         + last.place().address()
                         + ". Before it is stopped, you can abort, " + before + ". `abort` alone changes no version."
                         + " Afterwards it takes " + (step.to().isAtLeast(3, 6, 0) ? "`etcdctl downgrade` or " : "")
@@ -140,7 +153,7 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
     }
 
     /// Leaves out the effect about v2 writes: where it applies, the plan is refused.
-    private static List<String> traps(VersionStep step) {
+    private static List<String> describePitfalls(VersionStep step) {
         var line = VersionStep.line(step.to());
         var traps = new ArrayList<String>();
         VersionEffect.of(step.from(), VersionEffect.Moment.UPGRADING).stream()
@@ -160,9 +173,9 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
     }
 
     /// etcd starts with such a setting, and no longer does what it says.
-    private static Optional<String> ignored(Restart restart) {
+    private static Optional<String> warnOfIgnoredSettings(MemberRestart restart) {
         var unit = restart.place().unit();
-        return restart.step().flatMap(step -> {
+        return restart.versionChange().flatMap(step -> {
             var names = Stream.concat(
                             EtcdCommand.of(unit).stream().flatMap(command -> command.variables().keySet().stream()),
                             unit.configFile().stream().flatMap(file -> file.settings().keySet().stream()))
@@ -180,7 +193,7 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
         });
     }
 
-    private static boolean wantsLogins(Version version) {
+    private static boolean requiresLogins(Version version) {
         return version.isAtLeast(3, 7, 0)
                 || STRICTER_LOGINS.stream()
                         .anyMatch(first -> first.sameMinor(version) && version.compareTo(first) >= 0);
