@@ -23,19 +23,19 @@ public final class FixOwner extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return HostRepair.of(
+        return HostRepair.planWith(
                 ask,
                 seen,
                 "change the owner",
-                host -> host.unmounted()
-                        .or(() -> needless(host))
+                host -> host.refuseIfUnmounted()
+                        .or(() -> refuseIfNeedless(host))
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> plan(host)));
     }
 
-    private static Optional<Refusal> needless(HostRepair host) {
+    private static Optional<Refusal> refuseIfNeedless(HostRepair host) {
         var at = host.at();
-        if (host.strangeOwners().isEmpty()) {
+        if (host.wrongOwners().isEmpty()) {
             return Optional.of(host.refusals()
                     .no(
                             "I see no file in " + host.place().data() + " on " + at
@@ -43,7 +43,7 @@ public final class FixOwner extends BuiltInRunbook {
                             Remedy.diagnose(at)));
         }
         return Optional.of(host.place().unit().user())
-                .filter(_ -> host.serves())
+                .filter(_ -> host.servesClients())
                 .map(user -> host.refusals()
                         .no(
                                 "etcd on " + at + " serves clients, and this plan would stop it.",
@@ -57,18 +57,18 @@ public final class FixOwner extends BuiltInRunbook {
         var user = host.place().unit().user();
         var data = host.place().data();
         var steps = new ArrayList<>(List.of(
-                host.hold(),
-                host.fix(
+                host.holdStep(),
+                host.repairStep(
                         "Give " + data + " on " + at + " to " + user,
                         new Action.ChangeOwner(at, data, user),
                         new CureCheck.OwnedBy(at, user))));
         var remarks =
-                new ArrayList<>(List.of("Files in " + data + " belong to " + String.join(" and ", host.strangeOwners())
+                new ArrayList<>(List.of("Files in " + data + " belong to " + String.join(" and ", host.wrongOwners())
                         + ", and etcd runs as " + user + ". `abort` does not change the owner back."));
         var danger = host.startVerdict() instanceof StartVerdict.Unsafe unsafe
                 ? Optional.of(unsafe)
                 : Optional.<StartVerdict.Unsafe>empty();
-        steps.addAll(danger.isPresent() ? List.of(host.release()) : host.compareAndStart());
+        steps.addAll(danger.isPresent() ? List.of(host.unmaskStep()) : host.compareAndStart());
         danger.ifPresent(found -> remarks.add(found.why() + " " + found.instead() + " This plan leaves etcd stopped."));
         return host.plan("fix owner on " + at, remarks, steps);
     }

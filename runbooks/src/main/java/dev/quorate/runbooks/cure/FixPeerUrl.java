@@ -40,7 +40,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return Plans.withQuorum(ask, seen, now -> switch (Named.member(now)) {
+        return Plans.withQuorum(ask, seen, now -> switch (MemberResolver.resolve(now)) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> planFor(now, member);
         });
@@ -59,7 +59,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
         }
         return Whereabouts.of(now.seen(), now.health().id(), member)
                 .map(found -> found.peerUrl()
-                        .map(url -> refusal(now, refusals, found, url)
+                        .map(url -> findRefusal(now, refusals, found, url)
                                 .<Planned>map(refusal -> refusal)
                                 .orElseGet(() -> plan(now, found, url)))
                         .orElseGet(() -> refusals.no(
@@ -76,7 +76,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
                                         + " `systemctl reload quorate`.")));
     }
 
-    private static Optional<Refusal> refusal(PlanContext now, Refusals refusals, Whereabouts found, Url url) {
+    private static Optional<Refusal> findRefusal(PlanContext now, Refusals refusals, Whereabouts found, Url url) {
         if (found.member().hasPeerUrl(url)) {
             return Optional.of(refusals.no(
                     "The member list and the settings on " + found.host() + " both say " + url + ".",

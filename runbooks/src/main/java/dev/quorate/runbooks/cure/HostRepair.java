@@ -65,24 +65,24 @@ record HostRepair(
         Arithmetic members) {
 
     /// Finds the host that X names, and makes the plan if the host can be worked on. `verb` is as in "start etcd".
-    static Planned of(Ask ask, ClusterState seen, String verb, Function<HostRepair, Planned> plan) {
+    static Planned planWith(Ask ask, ClusterState seen, String verb, Function<HostRepair, Planned> plan) {
         var refusals = new Refusals("I did not plan to " + verb + " on " + ask.target("X") + ".");
-        return Plans.reviewed(seen, look -> switch (look.health()) {
+        return Plans.reviewed(seen, observed -> switch (observed.health()) {
             case ClusterHealth.Blind _ ->
-                Stray.in(look)
+                Stray.in(observed)
                         .filter(Stray::lacksItsDisk)
-                        .map(stray -> besideStray(ask, look, stray, refusals, plan))
-                        .orElseGet(() -> refusals.unclear(look));
-            case ClusterHealth.Clear health -> withQuorum(new PlanContext(ask, look, health), refusals, plan);
-            case ClusterHealth.NoQuorum _ -> withoutQuorum(ask, look, refusals, plan);
+                        .map(stray -> planForStray(ask, observed, stray, refusals, plan))
+                        .orElseGet(() -> refusals.unclear(observed));
+            case ClusterHealth.Clear health -> planWithQuorum(new PlanContext(ask, observed, health), refusals, plan);
+            case ClusterHealth.NoQuorum _ -> planWithoutQuorum(ask, observed, refusals, plan);
         });
     }
 
     /// A member that lists only itself founds a cluster of its own on the empty folder below its disk.
-    private static Planned besideStray(
+    private static Planned planForStray(
             Ask ask, ClusterState seen, Stray stray, Refusals refusals, Function<HostRepair, Planned> plan) {
         var now = new PlanContext(ask, stray.rest(), stray.health());
-        if (!stray.canRejoin() || !Named.member(now).equals(new Target.One(stray.member()))) {
+        if (!stray.canRejoin() || !MemberResolver.resolve(now).equals(new Target.One(stray.member()))) {
             return refusals.no(
                     stray.host() + " runs a cluster of its own. " + stray.words(),
                     Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(stray.host()) + " first."));
@@ -99,11 +99,11 @@ record HostRepair(
                                 stray.member().peerUrls().getFirst(),
                                 stray.health().id(),
                                 Arithmetic.of(stray.health()))
-                        .guarded(plan));
+                        .planIfAllowed(plan));
     }
 
-    private static Planned withQuorum(PlanContext now, Refusals refusals, Function<HostRepair, Planned> plan) {
-        return switch (Named.member(now)) {
+    private static Planned planWithQuorum(PlanContext now, Refusals refusals, Function<HostRepair, Planned> plan) {
+        return switch (MemberResolver.resolve(now)) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> {
                 var url = member.peerUrls().getFirst();
@@ -122,12 +122,12 @@ record HostRepair(
                                         url,
                                         now.health().id(),
                                         Arithmetic.of(now.health()))
-                                .guarded(plan));
+                                .planIfAllowed(plan));
             }
         };
     }
 
-    private static Planned withoutQuorum(
+    private static Planned planWithoutQuorum(
             Ask ask, ClusterState seen, Refusals refusals, Function<HostRepair, Planned> plan) {
         var lost = new LostCluster(seen);
         var named = Stream.concat(
@@ -157,8 +157,8 @@ record HostRepair(
                                         place,
                                         lost.peerUrl(place),
                                         id,
-                                        running(lost.arithmetic(), seen, place, id))
-                                .guarded(plan))
+                                        countRunningAsHealthy(lost.arithmetic(), seen, place, id))
+                                .planIfAllowed(plan))
                         .orElseGet(() -> refusals.no(
                                 "There is no quorum, and the hosts do not show one cluster id. So I cannot tell whose"
                                         + " data is on "
@@ -166,30 +166,32 @@ record HostRepair(
                                 Remedy.diagnose().withCaution("Start nothing."))));
     }
 
-    private static Arithmetic running(Arithmetic members, ClusterState seen, EtcdHost place, ClusterId cluster) {
+    private static Arithmetic countRunningAsHealthy(
+            Arithmetic members, ClusterState seen, EtcdHost place, ClusterId cluster) {
         return new Arithmetic(members.seats().stream()
                 .map(seat -> new Arithmetic.Seat(
                         seat.id(),
                         seat.peerUrl(),
                         seat.where(),
                         seat.voter(),
-                        !seat.peerUrl().address().equals(place.address()) && runs(seat, seen, cluster)))
+                        !seat.peerUrl().address().equals(place.address()) && isRunning(seat, seen, cluster)))
                 .toList());
     }
 
     /// An etcd that has begun anew under another cluster id gives no vote.
-    private static boolean runs(Arithmetic.Seat seat, ClusterState seen, ClusterId cluster) {
+    private static boolean isRunning(Arithmetic.Seat seat, ClusterState seen, ClusterId cluster) {
         var host = seat.peerUrl().address();
         return seen.answeringAs(seat.id()).isPresent()
                 || (seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
                         && seen.host(host).flatMap(Lineage::logOn).equals(Optional.of(cluster)));
     }
 
-    private Planned guarded(Function<HostRepair, Planned> plan) {
+    private Planned planIfAllowed(Function<HostRepair, Planned> plan) {
         var guards = new HostGuards(refusals, seen, place);
         return new Leftovers(ask, seen)
                 .plan(List.of(at()), members)
-                .or(() -> hidden().or(guards::unit)
+                .or(() -> refuseHiddenQuorum()
+                        .or(guards::unit)
                         .or(guards::directory)
                         .or(() -> guards.serves(seen.endpoints()))
                         .or(guards::checkManifest))
@@ -197,7 +199,7 @@ record HostRepair(
     }
 
     /// Refuses if members that do not answer me are seen to vote. Only a quorum commits entries.
-    private Optional<Refusal> hidden() {
+    private Optional<Refusal> refuseHiddenQuorum() {
         if (seen.health() instanceof ClusterHealth.Clear health
                 && !health.quorum().holds()
                 && place.unit().running()) {
@@ -222,13 +224,13 @@ record HostRepair(
     }
 
     /// Whether its etcd serves clients as a member of this cluster.
-    boolean serves() {
+    boolean servesClients() {
         return !isStray() && !(new CureCheck.ServesNobody(at()).on(seen) instanceof Verdict.Holds);
     }
 
     /// Returns the users who keep the unit's user from its data. Root needs no ownership, and a number has no name to
     /// compare.
-    SortedSet<String> strangeOwners() {
+    SortedSet<String> wrongOwners() {
         var user = place.unit().user();
         return user.matches("|root|\\d+") || place.unit().container().isPresent()
                 ? new TreeSet<>()
@@ -236,7 +238,7 @@ record HostRepair(
     }
 
     /// Refuses while the data that would be compared is not the data on the member's disk.
-    Optional<Refusal> unmounted() {
+    Optional<Refusal> refuseIfUnmounted() {
         return place.facts().symptoms().absentMounts().stream()
                 .findFirst()
                 .map(mount -> refusals.no(
@@ -250,14 +252,14 @@ record HostRepair(
     }
 
     /// Stops and masks the unit. An undo leaves etcd stopped, because its data has not been compared.
-    Step hold() {
+    Step holdStep() {
         return HostSteps.hold(
                 place, Risk.CHANGING, isStray() ? new CureCheck.NotAhead(at()) : new CureCheck.ServesNobody(at()));
     }
 
     /// A repair of the held host. It stays done in a rollback, so that the next observation can read the member's
     /// data.
-    Step fix(String title, Action action, Check after) {
+    Step repairStep(String title, Action action, Check after) {
         return new Step(
                 title,
                 Risk.CHANGING,
@@ -269,28 +271,28 @@ record HostRepair(
                 120);
     }
 
-    Step release() {
+    Step unmaskStep() {
         return HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING);
     }
 
     /// The last steps for a held host.
     List<Step> compareAndStart() {
         return List.of(
-                VerifySteps.that(ask, "Compare the data on " + at() + " with the others", safeToStart(), 60),
-                release(),
-                start());
+                VerifySteps.that(ask, "Compare the data on " + at() + " with the others", safeToStartCheck(), 60),
+                unmaskStep(),
+                startStep());
     }
 
-    Step start() {
-        return HostSteps.startEtcd(place, peerUrl, Risk.CHANGING, safeToStart(), started(), 120);
+    Step startStep() {
+        return HostSteps.startEtcd(place, peerUrl, Risk.CHANGING, safeToStartCheck(), startedCheck(), 120);
     }
 
-    private Check safeToStart() {
+    private Check safeToStartCheck() {
         return new CureCheck.SafeToStart(at(), cluster, members.quorum().voters());
     }
 
     /// A member that starts without a quorum answers nobody, so only its process can be seen.
-    private Check started() {
+    private Check startedCheck() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
             return new ClusterCheck.Answers(at(), place.unit().name(), peerUrl);
         }

@@ -30,28 +30,28 @@ public final class MountDisk extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return HostRepair.of(
+        return HostRepair.planWith(
                 ask,
                 seen,
                 "mount a disk",
-                host -> nothingToMount(host)
-                        .or(() -> detached(host))
-                        .or(() -> majorityBesideDisks(host))
-                        .or(() -> usedFolder(host))
+                host -> refuseIfAllMounted(host)
+                        .or(() -> refuseMissingDevice(host))
+                        .or(() -> refuseDisklessMajority(host))
+                        .or(() -> refuseUsedMountPoint(host))
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> plan(host)));
     }
 
     /// An outer mount would hide an inner one, so it comes first.
-    private static List<Symptoms.AbsentMount> mounts(HostRepair host) {
+    private static List<Symptoms.AbsentMount> absentMounts(HostRepair host) {
         var byDirectory = new TreeMap<String, Symptoms.AbsentMount>();
         host.place().facts().symptoms().absentMounts().forEach(mount -> byDirectory.put(mount.directory(), mount));
         return List.copyOf(byDirectory.values());
     }
 
-    private static Optional<Refusal> nothingToMount(HostRepair host) {
+    private static Optional<Refusal> refuseIfAllMounted(HostRepair host) {
         return Optional.of(host.at())
-                .filter(_ -> mounts(host).isEmpty())
+                .filter(_ -> absentMounts(host).isEmpty())
                 .map(at -> host.refusals()
                         .no(
                                 "Neither /etc/fstab nor a mount unit on " + at + " has an unmounted disk for "
@@ -59,8 +59,8 @@ public final class MountDisk extends BuiltInRunbook {
                                 Remedy.diagnose(at)));
     }
 
-    private static Optional<Refusal> detached(HostRepair host) {
-        return mounts(host).stream()
+    private static Optional<Refusal> refuseMissingDevice(HostRepair host) {
+        return absentMounts(host).stream()
                 .filter(mount -> !mount.present())
                 .findFirst()
                 .map(mount -> host.refusals()
@@ -71,7 +71,7 @@ public final class MountDisk extends BuiltInRunbook {
                                         + mount.source() + " and ask " + BotCommand.diagnose(host.at()) + "."));
     }
 
-    private static Optional<Refusal> majorityBesideDisks(HostRepair host) {
+    private static Optional<Refusal> refuseDisklessMajority(HostRepair host) {
         return host.seen().health() instanceof ClusterHealth.Clear health
                 ? Optional.of(BesideDisk.in(host.seen(), health))
                         .filter(BesideDisk::isMajority)
@@ -86,9 +86,9 @@ public final class MountDisk extends BuiltInRunbook {
     }
 
     /// A member that has taken writes in the folder has acknowledged more than its disk knows.
-    private static Optional<Refusal> usedFolder(HostRepair host) {
+    private static Optional<Refusal> refuseUsedMountPoint(HostRepair host) {
         var at = host.at();
-        var mount = mounts(host).getFirst();
+        var mount = absentMounts(host).getFirst();
         var hasKeys = host.place()
                         .observedData()
                         .flatMap(HostView.DataDirectory::database)
@@ -101,7 +101,7 @@ public final class MountDisk extends BuiltInRunbook {
                 .filter(host.cluster()::equals)
                 .isPresent();
         return Optional.of(mount)
-                .filter(_ -> host.serves() || (hasKeys && isOurs))
+                .filter(_ -> host.servesClients() || (hasKeys && isOurs))
                 .map(_ -> host.refusals()
                         .no(
                                 "etcd on " + at + " has data of this cluster in the folder below " + mount.directory()
@@ -115,10 +115,10 @@ public final class MountDisk extends BuiltInRunbook {
 
     private static Plan plan(HostRepair host) {
         var at = host.at();
-        var steps = new ArrayList<>(List.of(host.hold()));
+        var steps = new ArrayList<>(List.of(host.holdStep()));
         var remarks = new ArrayList<String>();
-        for (var mount : mounts(host)) {
-            steps.add(host.fix(
+        for (var mount : absentMounts(host)) {
+            steps.add(host.repairStep(
                     "Mount " + mount.directory() + " on " + at,
                     new Action.Mount(at, mount.directory(), !mount.unit().isEmpty()),
                     new CureCheck.Mounted(at, mount.directory())));

@@ -37,10 +37,10 @@ public final class MoveLeader extends BuiltInRunbook {
     }
 
     private static Planned planFor(PlanContext now, Member next) {
-        return refusal(now, next).<Planned>map(refusal -> refusal).orElseGet(() -> plan(now, next));
+        return findRefusal(now, next).<Planned>map(refusal -> refusal).orElseGet(() -> plan(now, next));
     }
 
-    private static Optional<Refusal> refusal(PlanContext now, Member next) {
+    private static Optional<Refusal> findRefusal(PlanContext now, Member next) {
         var at = next.address();
         var refusals = new Refusals("I did not plan to make " + at + " the leader.");
         if (now.leads(next)) {
@@ -67,13 +67,13 @@ public final class MoveLeader extends BuiltInRunbook {
                         new Change.MoveLeader(now.health().leader(), next.id()),
                         now.health(),
                         next.peerUrls().getFirst())
-                .or(() -> otherData(now, next)
+                .or(() -> findDivergentData(now, next)
                         .map(different -> refusals.no(
                                 "The members hold different data: " + different.words() + ".", different.remedy())));
     }
 
     /// A leader sends its own database to members that lag, so one with other data must not lead.
-    private static Optional<DataComparison.Different> otherData(PlanContext now, Member next) {
+    private static Optional<DataComparison.Different> findDivergentData(PlanContext now, Member next) {
         return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                         && (different.odd().isEmpty() || different.odd().contains(next))
                 ? Optional.of(different)

@@ -23,31 +23,31 @@ public final class StartMember extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return HostRepair.of(
+        return HostRepair.planWith(
                 ask,
                 seen,
                 "start etcd",
-                host -> running(host)
-                        .or(host::unmounted)
-                        .or(() -> owner(host))
-                        .or(() -> barred(host))
+                host -> refuseIfRunning(host)
+                        .or(host::refuseIfUnmounted)
+                        .or(() -> refuseWrongOwner(host))
+                        .or(() -> refuseUnsafeStart(host))
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> host.plan("start member " + host.at(), List.of(), steps(host))));
     }
 
-    private static Optional<Refusal> running(HostRepair host) {
+    private static Optional<Refusal> refuseIfRunning(HostRepair host) {
         return Optional.of(host.at())
-                .filter(_ -> host.place().unit().running() || host.serves())
+                .filter(_ -> host.place().unit().running() || host.servesClients())
                 .map(at -> host.refusals()
                         .no(
                                 "etcd runs on " + at + " already.",
-                                host.serves()
+                                host.servesClients()
                                         ? Remedy.ofCommand("You can restart it.", BotCommand.restart(at))
                                         : Remedy.unlessDiagnosed(
                                                 "Ask " + BotCommand.diagnose(at) + " to see why it does not serve.")));
     }
 
-    private static Optional<Refusal> barred(HostRepair host) {
+    private static Optional<Refusal> refuseUnsafeStart(HostRepair host) {
         return switch (host.startVerdict()) {
             case StartVerdict.Safe _, StartVerdict.Final _ -> Optional.empty();
             case StartVerdict.Unsafe unsafe -> Optional.of(host.refusals().forStart(unsafe));
@@ -56,8 +56,8 @@ public final class StartMember extends BuiltInRunbook {
         };
     }
 
-    private static Optional<Refusal> owner(HostRepair host) {
-        return Optional.of(host.strangeOwners())
+    private static Optional<Refusal> refuseWrongOwner(HostRepair host) {
+        return Optional.of(host.wrongOwners())
                 .filter(owners -> !owners.isEmpty())
                 .map(owners -> host.refusals()
                         .no(
@@ -70,8 +70,8 @@ public final class StartMember extends BuiltInRunbook {
     /// A unit that waits for its next restart is stopped first, so that it cannot start before the comparison.
     private static List<Step> steps(HostRepair host) {
         return host.place().unit().stopped()
-                ? List.of(host.start())
-                : Stream.concat(Stream.of(host.hold()), host.compareAndStart().stream())
+                ? List.of(host.startStep())
+                : Stream.concat(Stream.of(host.holdStep()), host.compareAndStart().stream())
                         .toList();
     }
 }

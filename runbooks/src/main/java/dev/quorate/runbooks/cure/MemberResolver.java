@@ -6,11 +6,11 @@ import dev.quorate.runbooks.steps.PlanContext;
 /// Finds the member that X names. A host also names the member whose data it holds, which the list may have at
 /// another address.
 
-final class Named {
+final class MemberResolver {
 
-    private Named() {}
+    private MemberResolver() {}
 
-    static Target.Meaning member(PlanContext now) {
+    static Target.Meaning resolve(PlanContext now) {
         var target = now.ask().target("X");
         var listed = target.in(now.health(), now.hostNames());
         return listed instanceof Target.One
