@@ -36,23 +36,23 @@ public final class AddMember extends BuiltInRunbook {
 
     private static Planned planFor(PlanContext now, String name, Address address) {
         var refusals = new Refusals("I did not plan to add " + name + " at " + address + ".");
-        return taken(now, refusals, name)
+        return refuseTakenName(now, refusals, name)
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> new JoiningHost(now, refusals, address)
                         .joining(
                                 Optional.of(name),
-                                joining -> Growth.unlessProxy(
+                                joining -> GrowthPlanner.planUnlessProxy(
                                         refusals,
                                         joining,
-                                        _ -> Growth.plan(
+                                        _ -> GrowthPlanner.plan(
                                                 now,
                                                 "add member " + name + " at " + address + " in "
                                                         + now.ask().cluster(),
-                                                Growth.renaming(joining, name),
+                                                GrowthPlanner.remarkOnRename(joining, name),
                                                 List.of(joining)))));
     }
 
-    private static Optional<Refusal> taken(PlanContext now, Refusals refusals, String name) {
+    private static Optional<Refusal> refuseTakenName(PlanContext now, Refusals refusals, String name) {
         return now.health().members().stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()

@@ -43,12 +43,13 @@ public final class AddMembers extends BuiltInRunbook {
         return new Leftovers(now.ask(), now.seen())
                 .plan(hosts, Arithmetic.of(now.health()))
                 .orElseGet(() -> turns.plan(
-                        (then, host, next) -> one(then, refusals, host, next),
-                        joinings -> Growth.plan(
+                        (then, host, next) -> planOneHost(then, refusals, host, next),
+                        joinings -> GrowthPlanner.plan(
                                 now, "add members " + list + " in " + now.ask().cluster(), List.of(), joinings)));
     }
 
-    private static Planned one(PlanContext then, Refusals refusals, Address host, Function<Joining, Planned> next) {
+    private static Planned planOneHost(
+            PlanContext then, Refusals refusals, Address host, Function<Joining, Planned> next) {
         var name = then.seen()
                 .unit(host)
                 .map(HostView.UnitFacts::memberName)
@@ -56,6 +57,6 @@ public final class AddMembers extends BuiltInRunbook {
                         .noneMatch(member -> member.name().equals(own)))
                 .orElse(host.value());
         return new JoiningHost(then, refusals, host)
-                .joining(Optional.of(name), joining -> Growth.unlessProxy(refusals, joining, next));
+                .joining(Optional.of(name), joining -> GrowthPlanner.planUnlessProxy(refusals, joining, next));
     }
 }

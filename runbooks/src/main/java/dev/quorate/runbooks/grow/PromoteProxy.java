@@ -38,7 +38,7 @@ public final class PromoteProxy extends BuiltInRunbook {
                                 Remedy.ofCommand(
                                         "A host that was never a member is added instead.",
                                         BotCommand.add(address, now.seen()))))
-                        .orElseGet(() -> Growth.plan(
+                        .orElseGet(() -> GrowthPlanner.plan(
                                 now,
                                 "promote proxy " + address + " in " + now.ask().cluster(),
                                 List.of("Clients of the proxy at " + address

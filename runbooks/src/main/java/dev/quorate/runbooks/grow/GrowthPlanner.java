@@ -17,8 +17,8 @@ import java.util.function.Function;
 
 /// The plan shared by `add member`, `add members` and `promote proxy`: stop each new host's unit, join it as a
 /// learner, promote it, and remove our files.
-final class Growth {
-    private Growth() {}
+final class GrowthPlanner {
+    private GrowthPlanner() {}
 
     static Plan plan(PlanContext now, String title, List<String> remarks, List<Joining> joinings) {
         var places = joinings.stream().map(joining -> joining.place().focus()).toList();
@@ -32,7 +32,7 @@ final class Growth {
         return now.plan(title, places, all, steps);
     }
 
-    static Planned unlessProxy(Refusals refusals, Joining joining, Function<Joining, Planned> plan) {
+    static Planned planUnlessProxy(Refusals refusals, Joining joining, Function<Joining, Planned> plan) {
         var host = joining.place().address();
         return JoiningHost.notAProxy(joining.place()).isEmpty()
                 ? refusals.no(
@@ -42,7 +42,7 @@ final class Growth {
     }
 
     /// Returns a remark if the member joins under a name that its own settings will change at its next restart.
-    static List<String> renaming(Joining joining, String name) {
+    static List<String> remarkOnRename(Joining joining, String name) {
         var lasting = joining.place().unit().memberName();
         return lasting.equals(name)
                 ? List.of()
