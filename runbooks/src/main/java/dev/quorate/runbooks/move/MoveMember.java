@@ -59,7 +59,7 @@ public final class MoveMember extends BuiltInRunbook {
     private static Planned planFor(PlanContext now, Member old) {
         var address = now.ask().address("ADDRESS");
         if (old.isAt(address)) {
-            return toItsOwnHost(now, old);
+            return refuseSameHost(now, old);
         }
         var refusals = new Refusals("I did not plan to move " + old.where() + " to " + address + ".");
         var upgrade = Guard.duringUpgrade(new Change.RemoveMember(old.id()), now.health());
@@ -107,7 +107,7 @@ public final class MoveMember extends BuiltInRunbook {
     }
 
     /// Every name and address of a host stands for that host, also one that it has only just got.
-    private static Refusal toItsOwnHost(PlanContext now, Member member) {
+    private static Refusal refuseSameHost(PlanContext now, Member member) {
         var refusals = new Refusals("I did not plan to move " + member.where() + ", because you named its own host.");
         return BlockingFindings.findOnHost(member.address(), now.seen())
                 .map(refusals::forCause)
