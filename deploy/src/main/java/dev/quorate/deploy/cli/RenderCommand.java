@@ -9,17 +9,17 @@ import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
 import dev.quorate.deploy.provision.RenderedFiles;
 import dev.quorate.deploy.wiring.ClusterConnections;
-import dev.quorate.runbooks.provision.HostForm;
+import dev.quorate.runbooks.provision.HostFileFormat;
+import dev.quorate.runbooks.provision.HostFileRenderer;
 import dev.quorate.runbooks.provision.NewHost;
-import dev.quorate.runbooks.provision.Provisioning;
 import java.util.List;
 
 /// `quorate render`: observes a cluster and prints the files of a host that is to join it.
 record RenderCommand(Arguments given, Clock clock, Streams streams) implements Command {
-    private static final Option<HostForm> FORM = Option.of(
+    private static final Option<HostFileFormat> FORM = Option.of(
             "--form",
             "FORM",
-            HostForm.class,
+            HostFileFormat.class,
             "env, unit, config, quadlet, docker or kubeadm. Default: the files of Container Linux.");
     private static final Operand CLUSTER = Operand.required("CLUSTER", "Its name in the configuration.");
     private static final Operand NAME = Operand.required("NAME", "The name of the new member.");
@@ -45,10 +45,10 @@ record RenderCommand(Arguments given, Clock clock, Streams streams) implements C
     }
 
     private NewHost host() {
-        if (!NewHost.isName(given.word(NAME))) {
+        if (!NewHost.isValidName(given.word(NAME))) {
             throw given.wrong("NAME may only contain letters, digits and ._:- and must not start with a dash.");
         }
-        if (!NewHost.isAddress(given.word(ADDRESS))) {
+        if (!NewHost.isValidAddress(given.word(ADDRESS))) {
             throw given.wrong("ADDRESS must be the IP address or DNS name of one host, without a port.");
         }
         return new NewHost(given.word(NAME), new Address(given.word(ADDRESS)));
@@ -59,12 +59,12 @@ record RenderCommand(Arguments given, Clock clock, Streams streams) implements C
         try (var _ = streams.waiting("looking")) {
             seen = new ClusterLook(clock, CheckCommand.LOOK).at(connected);
         }
-        return switch (Provisioning.of(seen, connected.inventory().id(), host)) {
-            case Provisioning.Fit(var rendering) -> {
+        return switch (HostFileRenderer.render(seen, connected.inventory().id(), host)) {
+            case HostFileRenderer.Rendered(var rendering) -> {
                 var files = new RenderedFiles(host, rendering, given.get(FORM));
                 yield streams.print(given.json(), files.json(clock.now()), files.lines());
             }
-            case Provisioning.Unfit(var refusal) -> refuse(refusal);
+            case HostFileRenderer.Refused(var refusal) -> refuse(refusal);
         };
     }
 

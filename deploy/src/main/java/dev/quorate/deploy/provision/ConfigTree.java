@@ -2,7 +2,7 @@ package dev.quorate.deploy.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.settings.SettingNames;
-import dev.quorate.runbooks.provision.EtcdSection;
+import dev.quorate.runbooks.provision.EtcdConfigSection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,8 +30,8 @@ record ConfigTree(String label, JsonNode root) {
         var report = new LintReport(label, new ArrayList<>());
         TreeForm.of(root).check(root, report);
         section().ifPresent(section -> {
-            var dropIn = section.dropIn();
-            add(parts, EtcdSection.UNIT, dropIn.name(), dropIn.contents());
+            var dropIn = section.toDropIn();
+            add(parts, EtcdConfigSection.UNIT, dropIn.name(), dropIn.contents());
             checkEtcdKeys(report);
         });
         cloudConfig().ifPresent(text -> add(parts, "etcd2.service", "20-cloudinit.conf", text));
@@ -74,19 +74,19 @@ record ConfigTree(String label, JsonNode root) {
         return node.path(node.has(key) ? key : inCloudConfig);
     }
 
-    private Optional<EtcdSection> section() {
+    private Optional<EtcdConfigSection> section() {
         var etcd = root.path("etcd");
         if (!etcd.isObject()) {
             return Optional.empty();
         }
-        var entries = new ArrayList<EtcdSection.Entry>();
+        var entries = new ArrayList<EtcdConfigSection.Setting>();
         etcd.forEachEntry((key, value) -> {
             if (!key.equals("version")) {
-                entries.add(new EtcdSection.Entry(key, value.asText(), value.isTextual()));
+                entries.add(new EtcdConfigSection.Setting(key, value.asText(), value.isTextual()));
             }
         });
-        return Optional.of(
-                new EtcdSection(Optional.of(etcd.path("version").asText()).filter(text -> !text.isEmpty()), entries));
+        return Optional.of(new EtcdConfigSection(
+                Optional.of(etcd.path("version").asText()).filter(text -> !text.isEmpty()), entries));
     }
 
     private void add(Map<String, List<Part>> parts, String unit, String name, String contents) {

@@ -3,9 +3,9 @@ package dev.quorate.deploy.provision;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.runbooks.provision.HostForm;
+import dev.quorate.runbooks.provision.HostFileFormat;
 import dev.quorate.runbooks.provision.NewHost;
-import dev.quorate.runbooks.provision.Rendering;
+import dev.quorate.runbooks.provision.RenderedHostFiles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Formats a rendering for people (each form under a title line) or for scripts (one JSON object per file).
-public record RenderedFiles(NewHost host, Rendering rendering, Optional<HostForm> only) {
+public record RenderedFiles(NewHost host, RenderedHostFiles rendering, Optional<HostFileFormat> only) {
     private static final String FOLDER = "/etc/systemd/system/etcd-member.service.d/";
 
     /// `form` is its name for scripts.
@@ -56,7 +56,7 @@ public record RenderedFiles(NewHost host, Rendering rendering, Optional<HostForm
     private List<Form> forms() {
         if (only.isPresent()) {
             var form = only.get();
-            return List.of(new Form(form.word(), form.path(), form.path(), form.text(rendering.settings())));
+            return List.of(new Form(form.optionName(), form.path(), form.path(), form.render(rendering.settings())));
         }
         var forms = new ArrayList<Form>();
         forms.add(new Form(

@@ -15,10 +15,10 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.deploy.check.ConnectedCluster;
-import dev.quorate.runbooks.provision.HostForm;
+import dev.quorate.runbooks.provision.HostFileFormat;
+import dev.quorate.runbooks.provision.HostFileRenderer;
 import dev.quorate.runbooks.provision.NewHost;
-import dev.quorate.runbooks.provision.Provisioning;
-import dev.quorate.runbooks.provision.Rendering;
+import dev.quorate.runbooks.provision.RenderedHostFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,15 +46,15 @@ final class OwnRenderingTest {
             new ConnectedCluster(cluster.inventory(List.of("console:ops")), cluster, cluster);
     private final ClusterLook look = new ClusterLook(clock, Duration.ofSeconds(5));
 
-    private Provisioning.Answer answer() throws InterruptedException {
-        return Provisioning.of(look.at(connected), Optional.empty(), NODE4);
+    private HostFileRenderer.Result answer() throws InterruptedException {
+        return HostFileRenderer.render(look.at(connected), Optional.empty(), NODE4);
     }
 
-    private Rendering rendering() throws InterruptedException {
-        return ((Provisioning.Fit) answer()).rendering();
+    private RenderedHostFiles rendering() throws InterruptedException {
+        return ((HostFileRenderer.Rendered) answer()).rendering();
     }
 
-    private static HostUnit unit(Rendering rendering) {
+    private static HostUnit unit(RenderedHostFiles rendering) {
         var parts = rendering.dropIns().stream()
                 .map(dropIn -> new Part(dropIn.name(), dropIn.name(), Part.Place.ETC, UnitText.read(dropIn.contents())))
                 .toList();
@@ -161,7 +161,7 @@ final class OwnRenderingTest {
         assertThat(live().said(file))
                 .allMatch(line -> line.startsWith("ok "))
                 .anyMatch(line -> line.contains("and waits for its first start"));
-        assertThat(answer()).isInstanceOf(Provisioning.Fit.class);
+        assertThat(answer()).isInstanceOf(HostFileRenderer.Rendered.class);
     }
 
     @Test
@@ -179,7 +179,7 @@ final class OwnRenderingTest {
         var file = Folder.at(temporary).write("node4.yaml", rendering().config());
         cluster.kill(1);
         cluster.kill(2);
-        assertThat(answer()).isInstanceOf(Provisioning.Unfit.class);
+        assertThat(answer()).isInstanceOf(HostFileRenderer.Refused.class);
         assertThat(live().said(file))
                 .anyMatch(line -> line.contains("not compared with prod-eu, whose member list could not be read"));
     }
@@ -244,13 +244,14 @@ final class OwnRenderingTest {
 
     @ParameterizedTest
     @EnumSource(names = {"UNIT", "DOCKER", "QUADLET"})
-    void a_boot_can_start_each_unit(HostForm form) throws InterruptedException {
-        assertThat(form.text(rendering().settings())).contains("[Install]\nWantedBy=multi-user.target");
+    void a_boot_can_start_each_unit(HostFileFormat form) throws InterruptedException {
+        assertThat(form.render(rendering().settings())).contains("[Install]\nWantedBy=multi-user.target");
     }
 
     @ParameterizedTest
-    @EnumSource(HostForm.class)
-    void the_file_of_each_installation_is_read_as_the_member_that_was_added(HostForm form) throws InterruptedException {
+    @EnumSource(HostFileFormat.class)
+    void the_file_of_each_installation_is_read_as_the_member_that_was_added(HostFileFormat form)
+            throws InterruptedException {
         var file = Folder.at(temporary)
                 .write(
                         form.path().replaceFirst(".*/", ""),

@@ -3,10 +3,10 @@ package dev.quorate.deploy.provision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.runbooks.provision.DropIn;
-import dev.quorate.runbooks.provision.EtcdSection;
+import dev.quorate.runbooks.provision.EtcdConfigSection;
 import dev.quorate.runbooks.provision.NewHost;
-import dev.quorate.runbooks.provision.Rendering;
+import dev.quorate.runbooks.provision.RenderedHostFiles;
+import dev.quorate.runbooks.provision.SystemdDropIn;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 final class RenderedFilesTest {
     private final RenderedFiles files = new RenderedFiles(
             new NewHost("node4", new Address("10.0.1.4")),
-            new Rendering(
+            new RenderedHostFiles(
                     "etcd:\n",
-                    List.of(new DropIn("20-a.conf", "[Service]\nA=\"b\"\n")),
+                    List.of(new SystemdDropIn("20-a.conf", "[Service]\nA=\"b\"\n")),
                     "{}\n",
                     List.of("Add it first."),
-                    new EtcdSection(Optional.empty(), List.of())),
+                    new EtcdConfigSection(Optional.empty(), List.of())),
             Optional.empty());
 
     @Test

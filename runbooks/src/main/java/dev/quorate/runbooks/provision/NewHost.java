@@ -6,17 +6,17 @@ import dev.quorate.core.cluster.Address;
 /// are safe in a command line, a list of `NAME=URL` and YAML.
 public record NewHost(String name, Address address) {
     public NewHost {
-        if (!isName(name) || !isAddress(address.value())) {
+        if (!isValidName(name) || !isValidAddress(address.value())) {
             throw new IllegalArgumentException("not a new host: " + name + " at " + address);
         }
     }
 
-    public static boolean isName(String text) {
+    public static boolean isValidName(String text) {
         return Address.isValid(text);
     }
 
     /// An address has no port, so a colon means IPv6. Other members must be able to connect to it.
-    public static boolean isAddress(String text) {
+    public static boolean isValidAddress(String text) {
         return Address.isValid(text)
                 && !text.equals("0.0.0.0")
                 && (!text.contains(":")

@@ -12,18 +12,22 @@ import java.util.stream.Stream;
 ///
 /// - `own`: the member that was already added for this host
 record ProvisionRemarks(
-        ClusterState seen, NewHost host, Optional<Member> own, List<Port> clientPorts, List<Port> peerPorts) {
-    List<String> list() {
+        ClusterState seen,
+        NewHost host,
+        Optional<Member> own,
+        List<SchemeAndPort> clientPorts,
+        List<SchemeAndPort> peerPorts) {
+    List<String> toList() {
         var validity = "These files match the member list at " + seen.at().truncatedTo(ChronoUnit.SECONDS)
                 + ". If a member is added or removed, render them again.";
         var firstStart =
                 "initial_cluster and its state only apply to the first start with an empty data directory. Once it"
                         + " holds a write-ahead log (WAL), etcd ignores them.";
-        return Stream.concat(Stream.of(addFirst(), validity, firstStart), tls().stream())
+        return Stream.concat(Stream.of(explainHowToAdd(), validity, firstStart), explainTls().stream())
                 .toList();
     }
 
-    private String addFirst() {
+    private String explainHowToAdd() {
         return own.map(member -> "Member " + member.id() + " was added for " + host.address()
                         + " and has never started: it is this host, and its name will be " + host.name() + ".")
                 .orElse("Put the files on the host and name it under `hosts` in my configuration. Then say "
@@ -32,8 +36,8 @@ record ProvisionRemarks(
                         + " `member count is unequal`.");
     }
 
-    private List<String> tls() {
-        return Stream.concat(clientPorts.stream(), peerPorts.stream()).anyMatch(Port::secure)
+    private List<String> explainTls() {
+        return Stream.concat(clientPorts.stream(), peerPorts.stream()).anyMatch(SchemeAndPort::isSecure)
                 ? List.of(
                         "Put paths for <..._FILE> and true or false for <..._CLIENT_CERT_AUTH>, in each form, as the"
                                 + " other members have them. The certificates must name " + host.address()

@@ -78,15 +78,15 @@ record Seen(String scheme, List<Member> members) {
         return new ClusterState(new ClusterName("prod-eu"), AT, views, List.of(), List.of());
     }
 
-    Provisioning.Answer answer(String name, String address) {
-        return Provisioning.of(state(), Optional.empty(), new NewHost(name, new Address(address)));
+    HostFileRenderer.Result answer(String name, String address) {
+        return HostFileRenderer.render(state(), Optional.empty(), new NewHost(name, new Address(address)));
     }
 
-    Rendering rendering(String name, String address) {
-        return ((Provisioning.Fit) answer(name, address)).rendering();
+    RenderedHostFiles rendering(String name, String address) {
+        return ((HostFileRenderer.Rendered) answer(name, address)).rendering();
     }
 
     String refusal(String name, String address) {
-        return ((Provisioning.Unfit) answer(name, address)).refusal().text();
+        return ((HostFileRenderer.Refused) answer(name, address)).refusal().text();
     }
 }

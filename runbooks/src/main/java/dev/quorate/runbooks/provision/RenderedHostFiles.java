@@ -8,28 +8,29 @@ import java.util.List;
 /// - `dropIns`: what it compiles to, for /etc/systemd/system/etcd-member.service.d
 /// - `ignition`: JSON for the host's first boot
 /// - `remarks`: whole sentences
-public record Rendering(
-        String config, List<DropIn> dropIns, String ignition, List<String> remarks, EtcdSection settings) {
+public record RenderedHostFiles(
+        String config, List<SystemdDropIn> dropIns, String ignition, List<String> remarks, EtcdConfigSection settings) {
     /// Container Linux's unit sets ETCD_NAME=%m. Since etcd 3.4 a flag and its variable together are fatal, so the
     /// variable must be unset when the name is a flag.
-    static final DropIn NAME = new DropIn("30-quorate-name.conf", """
+    static final SystemdDropIn NAME = new SystemdDropIn("30-quorate-name.conf", """
         [Service]
         # The name is a flag here. etcd 3.4 and newer refuse a flag whose variable is set too.
         UnsetEnvironment=ETCD_NAME
         """);
 
-    public Rendering {
+    public RenderedHostFiles {
         dropIns = List.copyOf(dropIns);
         remarks = List.copyOf(remarks);
     }
 
-    static Rendering of(EtcdSection section, List<String> remarks) {
-        var dropIns = List.of(section.dropIn(), NAME);
-        return new Rendering(config(section), dropIns, IgnitionText.of(EtcdSection.UNIT, dropIns), remarks, section);
+    static RenderedHostFiles of(EtcdConfigSection section, List<String> remarks) {
+        var dropIns = List.of(section.toDropIn(), NAME);
+        return new RenderedHostFiles(
+                renderConfig(section), dropIns, IgnitionJson.render(EtcdConfigSection.UNIT, dropIns), remarks, section);
     }
 
-    private static String config(EtcdSection section) {
-        return "etcd:\n" + section.yaml()
+    private static String renderConfig(EtcdConfigSection section) {
+        return "etcd:\n" + section.toYaml()
                 + """
                 systemd:
                   units:
@@ -38,6 +39,7 @@ public record Rendering(
                         - name: %s
                           contents: |
                 %s\
-                """.formatted(EtcdSection.UNIT, NAME.name(), NAME.contents().indent(12));
+                """.formatted(
+                        EtcdConfigSection.UNIT, NAME.name(), NAME.contents().indent(12));
     }
 }

@@ -10,46 +10,49 @@ import java.util.stream.Collectors;
 ///
 /// - `version`: of etcd, such as `3.4.23`; without it the host's unit decides
 /// - `entries`: in the order of their flags
-public record EtcdSection(Optional<String> version, List<Entry> entries) {
+public record EtcdConfigSection(Optional<String> version, List<Setting> entries) {
     public static final String UNIT = "etcd-member.service";
     public static final String DROP_IN = "20-clct-etcd-member.conf";
 
     private static final String WRAPPER = "/usr/lib/coreos/etcd-wrapper $ETCD_OPTS";
 
-    public EtcdSection {
+    public EtcdConfigSection {
         entries = List.copyOf(entries);
     }
 
     /// In the drop-in, `value` is quoted if it is a string, and unquoted if it is a boolean or a number.
-    public record Entry(String key, String value, boolean text) {
-        private String yaml() {
-            return key + ": " + (text ? quoted(value) : value);
+    public record Setting(String key, String value, boolean text) {
+        private String toYaml() {
+            return key + ": " + (text ? quote(value) : value);
         }
 
-        private String flag() {
-            return "--" + key.replace('_', '-') + "=" + (text ? quoted(value) : value);
+        private String toFlag() {
+            return "--" + key.replace('_', '-') + "=" + (text ? quote(value) : value);
         }
     }
 
-    static Entry text(String key, String value) {
-        return new Entry(key, value, true);
+    static Setting stringEntry(String key, String value) {
+        return new Setting(key, value, true);
     }
 
-    String yaml() {
+    String toYaml() {
         return version.map(number -> "  version: " + number + "\n").orElse("")
-                + entries.stream().map(entry -> "  " + entry.yaml() + "\n").collect(Collectors.joining());
+                + entries.stream()
+                        .map(setting -> "  " + setting.toYaml() + "\n")
+                        .collect(Collectors.joining());
     }
 
     /// Returns the drop-in. Like the one from ct, it ends without a line break.
-    public DropIn dropIn() {
+    public SystemdDropIn toDropIn() {
         var tag = version.map(number -> "Environment=\"ETCD_IMAGE_TAG=v" + number + "\"\n")
                 .orElse("");
-        var flags = entries.stream().map(entry -> " \\\n  " + entry.flag()).collect(Collectors.joining());
-        return new DropIn(DROP_IN, "[Service]\n" + tag + "ExecStart=\nExecStart=" + WRAPPER + flags);
+        var flags =
+                entries.stream().map(setting -> " \\\n  " + setting.toFlag()).collect(Collectors.joining());
+        return new SystemdDropIn(DROP_IN, "[Service]\n" + tag + "ExecStart=\nExecStart=" + WRAPPER + flags);
     }
 
     /// The escapes that YAML, systemd and ct agree on.
-    private static String quoted(String value) {
+    private static String quote(String value) {
         return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -6,10 +6,10 @@ import java.util.stream.Collectors;
 
 /// An Ignition 2.0.0 configuration with one unit that is enabled and its drop-ins, laid out as the
 /// transpiler's.
-final class IgnitionText {
-    private IgnitionText() {}
+final class IgnitionJson {
+    private IgnitionJson() {}
 
-    static String of(String unit, List<DropIn> dropIns) {
+    static String render(String unit, List<SystemdDropIn> dropIns) {
         return """
             {
               "ignition": {
@@ -32,26 +32,27 @@ final class IgnitionText {
               "passwd": {}
             }
             """.formatted(
-                        json(unit), dropIns.stream().map(IgnitionText::dropIn).collect(Collectors.joining(",\n")));
+                        quoteJson(unit),
+                        dropIns.stream().map(IgnitionJson::renderDropIn).collect(Collectors.joining(",\n")));
     }
 
-    private static String dropIn(DropIn dropIn) {
+    private static String renderDropIn(SystemdDropIn dropIn) {
         return """
             {
               "name": %s,
               "contents": %s
             }\
-            """.formatted(json(dropIn.name()), json(dropIn.contents()))
+            """.formatted(quoteJson(dropIn.name()), quoteJson(dropIn.contents()))
                 .indent(10)
                 .stripTrailing();
     }
 
     /// Escapes only what JSON requires (RFC 8259, section 7): `<` stays as it is.
-    static String json(String text) {
-        return text.chars().mapToObj(IgnitionText::json).collect(Collectors.joining("", "\"", "\""));
+    static String quoteJson(String text) {
+        return text.chars().mapToObj(IgnitionJson::escapeJson).collect(Collectors.joining("", "\"", "\""));
     }
 
-    private static String json(int c) {
+    private static String escapeJson(int c) {
         return switch (c) {
             case '"' -> "\\\"";
             case '\\' -> "\\\\";

@@ -18,26 +18,26 @@ import java.util.stream.Stream;
 ///
 /// Joining compares only peer URLs and needs unique names, so all other members are named by their ids. A member that
 /// was added at the host's address and has never started is the host itself.
-public final class Provisioning {
+public final class HostFileRenderer {
     private final ClusterState seen;
     private final ClusterHealth.Clear health;
     private final NewHost host;
 
-    private Provisioning(ClusterState seen, ClusterHealth.Clear health, NewHost host) {
+    private HostFileRenderer(ClusterState seen, ClusterHealth.Clear health, NewHost host) {
         this.seen = seen;
         this.health = health;
         this.host = host;
     }
 
     /// A rendering, or why there is none.
-    public sealed interface Answer {}
+    public sealed interface Result {}
 
-    public record Fit(Rendering rendering) implements Answer {}
+    public record Rendered(RenderedHostFiles rendering) implements Result {}
 
-    public record Unfit(Refusal refusal) implements Answer {}
+    public record Refused(Refusal refusal) implements Result {}
 
     /// `pinned` is the id that the cluster must have, if one was given.
-    public static Answer of(ClusterState seen, Optional<ClusterId> pinned, NewHost host) {
+    public static Result render(ClusterState seen, Optional<ClusterId> pinned, NewHost host) {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear
             when pinned.filter(id -> !id.equals(clear.id())).isPresent() ->
@@ -46,7 +46,7 @@ public final class Provisioning {
                         "The endpoints of " + seen.name() + " answer as cluster " + clear.id()
                                 + ", and the configuration pins " + pinned.get() + ".",
                         "Correct the endpoints, or cluster-id if the cluster was rebuilt.");
-            case ClusterHealth.Clear clear -> new Provisioning(seen, clear, host).answer();
+            case ClusterHealth.Clear clear -> new HostFileRenderer(seen, clear, host).renderOrRefuse();
             case ClusterHealth.NoQuorum(var findings) ->
                 refuse(
                         host,
@@ -61,22 +61,22 @@ public final class Provisioning {
         };
     }
 
-    private Answer answer() {
-        return addressTaken()
-                .or(this::nameTaken)
+    private Result renderOrRefuse() {
+        return refuseTakenAddress()
+                .or(this::refuseTakenName)
                 .or(() -> refuseWithoutCommonPort(
                         "peer", health.members().stream().map(Member::peerUrls).toList()))
-                .or(() -> refuseWithoutCommonPort("client", clientUrls()))
-                .or(this::unknownVersion)
-                .orElseGet(() -> new Fit(Rendering.of(section(), remarks())));
+                .or(() -> refuseWithoutCommonPort("client", startedClientUrls()))
+                .or(this::refuseUnknownVersion)
+                .orElseGet(() -> new Rendered(RenderedHostFiles.of(section(), remarks())));
     }
 
-    private static Answer refuse(NewHost host, String why, String instead) {
-        return new Unfit(
+    private static Result refuse(NewHost host, String why, String instead) {
+        return new Refused(
                 new Refusal("I rendered nothing for " + host.name() + " at " + host.address() + ".", why, instead));
     }
 
-    private Optional<Answer> addressTaken() {
+    private Optional<Result> refuseTakenAddress() {
         return health.members().stream()
                 .filter(member -> member.isAt(host.address()) && member.started())
                 .findFirst()
@@ -88,8 +88,8 @@ public final class Provisioning {
                                 + BotCommand.replace(host.address()) + " in a room of " + seen.name() + "."));
     }
 
-    private Optional<Answer> nameTaken() {
-        return others().stream()
+    private Optional<Result> refuseTakenName() {
+        return otherMembers().stream()
                 .filter(member ->
                         member.name().equals(host.name()) || member.id().hex().equals(host.name()))
                 .findFirst()
@@ -100,9 +100,9 @@ public final class Provisioning {
                         "Choose another name."));
     }
 
-    private Optional<Answer> refuseWithoutCommonPort(String kind, List<List<Url>> urls) {
+    private Optional<Result> refuseWithoutCommonPort(String kind, List<List<Url>> urls) {
         return Optional.of(urls)
-                .filter(_ -> Port.shared(urls).isEmpty())
+                .filter(_ -> SchemeAndPort.findCommon(urls).isEmpty())
                 .map(_ -> refuse(
                         host,
                         "The members' " + kind
@@ -116,8 +116,8 @@ public final class Provisioning {
                                 + " `quorate check --config FILE FILES`."));
     }
 
-    private Optional<Answer> unknownVersion() {
-        return version().isEmpty()
+    private Optional<Result> refuseUnknownVersion() {
+        return oldestVersion().isEmpty()
                 ? Optional.of(refuse(
                         host,
                         "No member is healthy, so I cannot tell which version of etcd a new one must run.",
@@ -125,56 +125,59 @@ public final class Provisioning {
                 : Optional.empty();
     }
 
-    private List<List<Url>> clientUrls() {
+    private List<List<Url>> startedClientUrls() {
         return health.members().stream()
                 .filter(Member::started)
                 .map(Member::clientUrls)
                 .toList();
     }
 
-    private Optional<Member> own() {
+    private Optional<Member> findOwnMember() {
         return health.members().stream()
                 .filter(member -> member.isAt(host.address()) && !member.started())
                 .findFirst();
     }
 
-    private List<Member> others() {
+    private List<Member> otherMembers() {
         return health.members().stream()
-                .filter(member -> own().filter(member::equals).isEmpty())
+                .filter(member -> findOwnMember().filter(member::equals).isEmpty())
                 .toList();
     }
 
-    private List<Port> peerPorts() {
-        return Port.shared(health.members().stream().map(Member::peerUrls).toList());
+    private List<SchemeAndPort> peerPorts() {
+        return SchemeAndPort.findCommon(
+                health.members().stream().map(Member::peerUrls).toList());
     }
 
-    private List<Port> clientPorts() {
-        return Port.shared(clientUrls());
+    private List<SchemeAndPort> clientPorts() {
+        return SchemeAndPort.findCommon(startedClientUrls());
     }
 
     /// Returns the oldest version, so that a new member does not bring in a newer one as a side effect.
-    private Optional<Version> version() {
+    private Optional<Version> oldestVersion() {
         return health.versions().stream().min(Version::compareTo);
     }
 
-    private EtcdSection section() {
+    private EtcdConfigSection section() {
         return new JoinSettings(host, peerPorts(), clientPorts(), initialCluster())
-                .section(version().orElseThrow());
+                .toSection(oldestVersion().orElseThrow());
     }
 
     private String initialCluster() {
-        var theirs =
-                others().stream().flatMap(member -> member.peerUrls().stream().map(url -> member.id() + "=" + url));
+        var theirs = otherMembers().stream()
+                .flatMap(member -> member.peerUrls().stream().map(url -> member.id() + "=" + url));
         return Stream.concat(theirs, ownPeerUrls().stream().map(url -> host.name() + "=" + url))
                 .collect(Collectors.joining(","));
     }
 
     private List<Url> ownPeerUrls() {
-        return peerPorts().stream().map(port -> port.at(host.address().value())).toList();
+        return peerPorts().stream()
+                .map(port -> port.toUrl(host.address().value()))
+                .toList();
     }
 
     private List<String> remarks() {
-        var usual = new ProvisionRemarks(seen, host, own(), clientPorts(), peerPorts()).list();
+        var usual = new ProvisionRemarks(seen, host, findOwnMember(), clientPorts(), peerPorts()).toList();
         return Stream.concat(usual.stream(), RaftLogReplay.warningFor(host.address(), seen).stream())
                 .toList();
     }

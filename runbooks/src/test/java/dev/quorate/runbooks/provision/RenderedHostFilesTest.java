@@ -15,9 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class RenderingTest {
+final class RenderedHostFilesTest {
     /// The three forms as people get them, in one file.
-    private static String whole(Rendering rendering) {
+    private static String whole(RenderedHostFiles rendering) {
         var text = new StringBuilder(rendering.config());
         rendering
                 .dropIns()
@@ -106,7 +106,7 @@ final class RenderingTest {
 
     private static String refusal(ClusterState seen, Optional<ClusterId> pinned) {
         var host = new NewHost("node4", new Address("10.0.1.4"));
-        return ((Provisioning.Unfit) Provisioning.of(seen, pinned, host))
+        return ((HostFileRenderer.Refused) HostFileRenderer.render(seen, pinned, host))
                 .refusal()
                 .text();
     }
@@ -120,17 +120,17 @@ final class RenderingTest {
     @ParameterizedTest
     @ValueSource(strings = {"10.0.1.4", "etcd4.example", "fd00::4", "::1"})
     void an_address_of_a_host(String text) {
-        assertThat(NewHost.isAddress(text)).isTrue();
+        assertThat(NewHost.isValidAddress(text)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10.0.1.4:2380", "http://10.0.1.4", "0.0.0.0", "::", "-x", "", "a b", "etcd:4:x"})
     void no_address_of_a_host(String text) {
-        assertThat(NewHost.isAddress(text)).isFalse();
+        assertThat(NewHost.isValidAddress(text)).isFalse();
     }
 
     @Test
     void json_escapes_what_it_must_and_nothing_else() {
-        assertThat(IgnitionText.json("a\"b\\c\nd\te\u0001<é>")).isEqualTo("\"a\\\"b\\\\c\\nd\\te\\u0001<é>\"");
+        assertThat(IgnitionJson.quoteJson("a\"b\\c\nd\te\u0001<é>")).isEqualTo("\"a\\\"b\\\\c\\nd\\te\\u0001<é>\"");
     }
 }

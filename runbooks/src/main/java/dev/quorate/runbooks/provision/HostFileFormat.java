@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The formats for a new member's settings, other than those of Container Linux.
-public enum HostForm {
+public enum HostFileFormat {
     ENV("/etc/etcd.env"),
     UNIT("/etc/systemd/system/etcd.service"),
     CONFIG("/etc/etcd/etcd.conf.yml"),
@@ -35,7 +35,7 @@ public enum HostForm {
 
     private final String path;
 
-    HostForm(String path) {
+    HostFileFormat(String path) {
         this.path = path;
     }
 
@@ -43,24 +43,25 @@ public enum HostForm {
         return path;
     }
 
-    public String word() {
+    public String optionName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    public String text(EtcdSection section) {
-        var entries = Stream.concat(Stream.of(EtcdSection.text("data_dir", DATA)), section.entries().stream())
+    public String render(EtcdConfigSection section) {
+        var entries = Stream.concat(
+                        Stream.of(EtcdConfigSection.stringEntry("data_dir", DATA)), section.entries().stream())
                 .toList();
         var version = section.version().orElseThrow();
         var image = "gcr.io/etcd-development/etcd:v" + version;
-        var flags = each(entries, " \\\n  --%1$s=%3$s");
+        var flags = formatEntries(entries, " \\\n  --%1$s=%3$s");
         return switch (this) {
-            case ENV -> each(entries, "%2$s=%3$s\n");
+            case ENV -> formatEntries(entries, "%2$s=%3$s\n");
             case UNIT ->
                 SERVICE.formatted("", "Type=notify\nTimeoutStartSec=infinity\nExecStart=/usr/local/bin/etcd" + flags);
-            case CONFIG -> configuration(entries);
+            case CONFIG -> renderConfigFile(entries);
             case QUADLET ->
                 "[Container]\nImage=" + image + "\nNetwork=host\nVolume=" + DATA + ":" + DATA
-                        + "\nVolume=/etc/ssl:/etc/ssl:ro\n" + each(entries, "Environment=%2$s=%3$s\n")
+                        + "\nVolume=/etc/ssl:/etc/ssl:ro\n" + formatEntries(entries, "Environment=%2$s=%3$s\n")
                         + "\n"
                         + "[Service]\n"
                         + "StateDirectory=etcd\n"
@@ -74,20 +75,21 @@ public enum HostForm {
                         "ExecStart=/usr/bin/docker run --rm --name etcd --network host -v " + DATA + ":" + DATA
                                 + " -v /etc/ssl:/etc/ssl:ro " + image + " etcd" + flags
                                 + "\nExecStop=/usr/bin/docker stop etcd");
-            case KUBEADM -> pod(version, each(entries, "    - --%1$s=%3$s\n"));
+            case KUBEADM -> renderPodManifest(version, formatEntries(entries, "    - --%1$s=%3$s\n"));
         };
     }
 
     /// The configuration file groups the TLS settings in blocks.
-    private static String configuration(List<EtcdSection.Entry> entries) {
+    private static String renderConfigFile(List<EtcdConfigSection.Setting> entries) {
         var blocks = new TreeMap<String, String>();
-        for (var entry : entries) {
-            var tls = entry.key().matches(".*_(file|auth)");
-            var block = entry.key().startsWith("peer_") ? "peer-transport-security:\n" : "client-transport-security:\n";
+        for (var setting : entries) {
+            var tls = setting.key().matches(".*_(file|auth)");
+            var block =
+                    setting.key().startsWith("peer_") ? "peer-transport-security:\n" : "client-transport-security:\n";
             blocks.merge(
                     tls ? block : "",
                     (tls ? "  " : "")
-                            + each(List.of(entry), entry.text() ? "%1$s: \"%3$s\"\n" : "%1$s: %3$s\n")
+                            + formatEntries(List.of(setting), setting.text() ? "%1$s: \"%3$s\"\n" : "%1$s: %3$s\n")
                                     .replaceFirst("^peer-", ""),
                     String::concat);
         }
@@ -97,14 +99,14 @@ public enum HostForm {
     }
 
     /// `line` is a format string whose arguments are the flag, the variable and the value.
-    private static String each(List<EtcdSection.Entry> entries, String line) {
+    private static String formatEntries(List<EtcdConfigSection.Setting> entries, String line) {
         return entries.stream()
-                .map(entry -> line.formatted(
-                        entry.key().replace('_', '-'), SettingNames.toVariable(entry.key()), entry.value()))
+                .map(setting -> line.formatted(
+                        setting.key().replace('_', '-'), SettingNames.toVariable(setting.key()), setting.value()))
                 .collect(Collectors.joining());
     }
 
-    private static String pod(String version, String flags) {
+    private static String renderPodManifest(String version, String flags) {
         return """
             apiVersion: v1
             kind: Pod

@@ -1,4 +1,4 @@
 package dev.quorate.runbooks.provision;
 
 /// A drop-in of a unit: its file name and its text.
-public record DropIn(String name, String contents) {}
+public record SystemdDropIn(String name, String contents) {}
