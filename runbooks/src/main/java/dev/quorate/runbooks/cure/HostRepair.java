@@ -33,7 +33,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;
-import dev.quorate.runbooks.recover.LostCluster;
+import dev.quorate.runbooks.recover.ClusterWithoutQuorum;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
@@ -129,9 +129,9 @@ record HostRepair(
 
     private static Planned planWithoutQuorum(
             Ask ask, ClusterState seen, Refusals refusals, Function<HostRepair, Planned> plan) {
-        var lost = new LostCluster(seen);
+        var lost = new ClusterWithoutQuorum(seen);
         var named = Stream.concat(
-                        lost.named(ask.target("X")).stream(),
+                        lost.findHosts(ask.target("X")).stream(),
                         seen.hosts().stream()
                                 .filter(host -> host.unit()
                                         .filter(unit -> unit.memberName().equalsIgnoreCase(ask.word("X")))
@@ -157,7 +157,7 @@ record HostRepair(
                                         place,
                                         lost.peerUrl(place),
                                         id,
-                                        countRunningAsHealthy(lost.arithmetic(), seen, place, id))
+                                        countRunningAsHealthy(lost.votingSeats(), seen, place, id))
                                 .planIfAllowed(plan))
                         .orElseGet(() -> refusals.no(
                                 "There is no quorum, and the hosts do not show one cluster id. So I cannot tell whose"

@@ -16,30 +16,30 @@ import java.util.stream.Collectors;
 
 /// The hosts that take no part in a restore. A member's host is left out only if the asker has named it after `lost`.
 /// Any other host that is out of reach only gets a warning, because it cannot talk to a cluster with another id.
-record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
+record LostHosts(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
     static final String SLOT = "Y,Z";
 
     /// Returns the hosts that are out of reach, and those that the asker says are.
-    Set<Address> absent() {
-        var absent = new TreeSet<>(named());
+    Set<Address> absentHosts() {
+        var absent = new TreeSet<>(declaredLost());
         absent.addAll(cluster.unreachedAddresses());
         return absent;
     }
 
-    Optional<Refusal> refusal(Snapshot snapshot) {
-        if (cluster.places().isEmpty()) {
+    Optional<Refusal> findRefusal(Snapshot snapshot) {
+        if (cluster.usableHosts().isEmpty()) {
             return Optional.of(refusals.no(
                     "I reach no host that has etcd's unit. The hosts are " + cluster.hostList() + ".",
                     Remedy.beforeAskingAgain("Make at least one of them reachable, with etcd's unit installed.")));
         }
-        var gone = ofMembers();
+        var gone = unreachedMemberHosts();
         var isOne = gone.size() == 1;
-        return named().containsAll(gone)
+        return declaredLost().containsAll(gone)
                 ? Optional.empty()
                 : Optional.of(refusals.no(
-                        "I cannot reach " + listed(gone) + ", so I can only restore "
-                                + cluster.places().size() + " of the "
-                                + (cluster.places().size() + gone.size()) + " members.",
+                        "I cannot reach " + joinWithAnd(gone) + ", so I can only restore "
+                                + cluster.usableHosts().size() + " of the "
+                                + (cluster.usableHosts().size() + gone.size()) + " members.",
                         Remedy.byHand(
                                         isOne
                                                 ? "Make it reachable and ask again, because it may have newer data."
@@ -54,37 +54,39 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
 
     List<String> remarks() {
         var remarks = new ArrayList<String>();
-        var gone = ofMembers();
+        var gone = unreachedMemberHosts();
         gone.forEach(host -> remarks.add("WARNING: You named " + host + " as lost, so it is not in the restored"
                 + " cluster. It may have newer data than the snapshot. It must never start with that data again."));
         if (2 * gone.size() > cluster.voterCount()) {
-            remarks.add("WARNING: If " + listed(gone) + " are only cut off by the network, they are the majority and"
-                    + " still serve. Clients would then write to two clusters.");
+            remarks.add(
+                    "WARNING: If " + joinWithAnd(gone) + " are only cut off by the network, they are the majority and"
+                            + " still serve. Clients would then write to two clusters.");
         }
         cluster.unreachedAddresses().stream()
                 .filter(host -> !gone.contains(host))
                 .forEach(host -> remarks.add("WARNING: I cannot see the data on " + host
                         + ". If it is only cut off by the network, it may still serve newer data than the snapshot."));
-        cluster.bare()
+        cluster.hostsWithoutUnit()
                 .forEach(host ->
                         remarks.add("WARNING: " + host + " has no etcd unit, so it is not in the restored cluster."));
         return remarks;
     }
 
-    private List<Address> ofMembers() {
+    private List<Address> unreachedMemberHosts() {
         return cluster.unreachedAddresses().stream()
                 .filter(host -> cluster.memberHosts().contains(host)
                         || cluster.voters().stream().anyMatch(voter -> voter.isAt(host)))
                 .toList();
     }
 
-    List<Address> named() {
+    List<Address> declaredLost() {
         return ask.targets(SLOT).stream()
-                .map(target -> cluster.named(target).stream().findFirst().orElseGet(() -> new Address(target.word())))
+                .map(target ->
+                        cluster.findHosts(target).stream().findFirst().orElseGet(() -> new Address(target.word())))
                 .toList();
     }
 
-    private static String listed(List<Address> hosts) {
+    private static String joinWithAnd(List<Address> hosts) {
         return hosts.stream().map(Address::value).collect(Collectors.joining(" and "));
     }
 }

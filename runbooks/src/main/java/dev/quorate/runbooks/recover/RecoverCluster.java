@@ -44,30 +44,31 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.reviewed(seen, look -> byHealth(ask, look));
+        return Plans.reviewed(seen, observed -> planByHealth(ask, observed));
     }
 
-    private static Planned byHealth(Ask ask, ClusterState seen) {
+    private static Planned planByHealth(Ask ask, ClusterState seen) {
         var refusals = new Refusals("I did not plan to recover " + ask.cluster() + ".");
-        var cluster = new LostCluster(seen);
+        var cluster = new ClusterWithoutQuorum(seen);
         if (seen.health() instanceof ClusterHealth.NoQuorum || cluster.isSplit()) {
-            return cluster.leftovers(ask).orElseGet(() -> planFor(ask, cluster, refusals));
+            return cluster.planCleanup(ask).orElseGet(() -> planFor(ask, cluster, refusals));
         }
         return seen.health() instanceof ClusterHealth.Clear health
                 ? new Leftovers(ask, seen)
-                        .plan(cluster.named(ask.target("X")), Arithmetic.of(health))
-                        .or(() -> StaleMajority.by(ask, cluster).map(_ -> planFor(ask, cluster, refusals)))
-                        .orElseGet(() -> healthy(ask, cluster, health, refusals))
+                        .plan(cluster.findHosts(ask.target("X")), Arithmetic.of(health))
+                        .or(() -> StaleMajority.find(ask, cluster).map(_ -> planFor(ask, cluster, refusals)))
+                        .orElseGet(() -> refuseWithQuorum(ask, cluster, health, refusals))
                 : refusals.unclear(seen);
     }
 
-    private static Refusal healthy(Ask ask, LostCluster cluster, ClusterHealth.Clear health, Refusals refusals) {
+    private static Refusal refuseWithQuorum(
+            Ask ask, ClusterWithoutQuorum cluster, ClusterHealth.Clear health, Refusals refusals) {
         var why = "The cluster has not lost its quorum: " + health.quorum().tally() + ".";
-        var named = cluster.named(ask.target("X"));
+        var named = cluster.findHosts(ask.target("X"));
         var odd = DataComparison.of(cluster.seen(), health) instanceof DataComparison.Different different
                 ? different.odd()
                 : List.<Member>of();
-        for (var place : cluster.places()) {
+        for (var place : cluster.usableHosts()) {
             if (named.contains(place.address()) && odd.stream().anyMatch(member -> member.isAt(place.address()))) {
                 return refusals.no(
                         place.address() + " holds different data from the majority, but it runs and votes. " + why,
@@ -84,7 +85,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         }
         return cluster.survivors().stream()
                 .filter(one -> named.contains(one.address()))
-                .filter(one -> one.extent().isEmpty() && one.isSilent(cluster.seen()))
+                .filter(one -> one.dataExtent().isEmpty() && one.isSilent(cluster.seen()))
                 .findFirst()
                 .map(one -> refusals.no(
                         why + " What " + one.address() + " holds could not be read.",
@@ -96,17 +97,17 @@ public final class RecoverCluster extends BuiltInRunbook {
                         Remedy.unlessDiagnosed("Ask `health` to see which member is down, and what to do about it.")));
     }
 
-    private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
-        var lost = Set.copyOf(new LostHosts(ask, cluster, refusals).named());
+    private static Planned planFor(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
+        var lost = Set.copyOf(new LostHosts(ask, cluster, refusals).declaredLost());
         return ByHand.of(cluster.seen(), refusals)
                 .map(hands -> hands.recover(ask.word("X"), cluster.voters()))
-                .or(() -> new RecoveryGuards(refusals, cluster).refusal(lost))
+                .or(() -> new RecoveryGuards(refusals, cluster).findRefusal(lost))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> from(ask, cluster, refusals));
+                .orElseGet(() -> planFromNamedHost(ask, cluster, refusals));
     }
 
-    private static Planned from(Ask ask, LostCluster cluster, Refusals refusals) {
-        var named = cluster.named(ask.target("X"));
+    private static Planned planFromNamedHost(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
+        var named = cluster.findHosts(ask.target("X"));
         if (named.size() != 1) {
             return refusals.no(
                     "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
@@ -119,12 +120,13 @@ public final class RecoverCluster extends BuiltInRunbook {
                     "If it has the data, make it reachable and ask again without `lost`.");
         }
         var survivors = cluster.survivors();
-        var chosen = Survivor.findAt(named.getFirst(), survivors);
+        var chosen = SurvivingMember.findAt(named.getFirst(), survivors);
         if (chosen.isEmpty()
-                && Survivor.findAt(named.getFirst(), cluster.holders()).isPresent()) {
+                && SurvivingMember.findAt(named.getFirst(), cluster.hostsWithLog())
+                        .isPresent()) {
             var best = survivors.getFirst();
             return refusals.no(
-                    "What " + named.getFirst() + " holds is empty or from before a restore. " + best.holds()
+                    "What " + named.getFirst() + " holds is empty or from before a restore. " + best.describeHolding()
                             + " of cluster " + best.log().cluster() + ".",
                     Remedy.ofCommand(new RebuildSource(cluster.seen()).recoverCommand(best.address())));
         }
@@ -132,9 +134,9 @@ public final class RecoverCluster extends BuiltInRunbook {
             return refusals.no(
                     named.getFirst() + " holds no data of any member.",
                     survivors.isEmpty()
-                            ? withoutSurvivors(cluster)
+                            ? adviseRestore(cluster)
                             : Remedy.ofCommand(
-                                    cluster.describeSurvivors(Survivor::holds),
+                                    cluster.describeSurvivors(SurvivingMember::describeHolding),
                                     new RebuildSource(cluster.seen())
                                             .recoverCommand(survivors.getFirst().address())));
         }
@@ -145,53 +147,57 @@ public final class RecoverCluster extends BuiltInRunbook {
         }
 
         if (cluster.isSplit()) {
-            return KeptSide.of(cluster, named.getFirst())
-                    .map(side -> side.refusal(refusals)
+            return SplitBrainRecovery.of(cluster, named.getFirst())
+                    .map(side -> side.findRefusal(refusals)
                             .<Planned>map(refusal -> refusal)
-                            .orElseGet(() -> unlessBehind(
-                                    side.stoppedAllies(),
-                                    new LoneStart(ask, cluster, refusals, side.source(chosen.get())))))
+                            .orElseGet(() -> planUnlessBehind(
+                                    side.stoppedMembers(),
+                                    new ForceNewClusterPlanner(
+                                            ask, cluster, refusals, side.chooseSource(chosen.get())))))
                     .orElseGet(() -> refusals.unclear(cluster.seen()));
         }
-        var stale = StaleMajority.by(ask, cluster);
+        var stale = StaleMajority.find(ask, cluster);
         if (stale.isPresent()) {
-            return unlessBehind(stale.get().allies(cluster), new LoneStart(ask, cluster, refusals, chosen.get()));
+            return planUnlessBehind(
+                    stale.get().othersWithUniqueData(cluster),
+                    new ForceNewClusterPlanner(ask, cluster, refusals, chosen.get()));
         }
         var whole = survivors.stream()
-                .filter(one -> !one.crashes() && !one.wasRemoved(cluster.seen()))
+                .filter(one -> !one.isCrashing() && !one.wasRemoved(cluster.seen()))
                 .filter(one -> !BlockingFindings.isRejectedByPeer(one.address(), cluster.seen()))
                 .toList();
         if (!cluster.isMajority(whole)
                 || cluster.hasOutdatedPeerUrls()
                 || cluster.isOutvoted(survivors)
                 || whole.stream().anyMatch(one -> whole.stream().anyMatch(one::hasBegunAfter))) {
-            return alone(ask, cluster, refusals, chosen.get());
+            return planSingleStart(ask, cluster, refusals, chosen.get());
         }
-        var unknown = survivors.stream().filter(one -> one.extent().isEmpty()).findFirst();
+        var unknown =
+                survivors.stream().filter(one -> one.dataExtent().isEmpty()).findFirst();
         if (unknown.isPresent() && whole.stream().allMatch(one -> one.equals(unknown.get()) || one.isEmpty())) {
-            return notComparable(
+            return refuseIncomparable(
                     refusals,
                     unknown.get(),
-                    whole.stream().filter(Survivor::isEmpty).toList());
+                    whole.stream().filter(SurvivingMember::isEmpty).toList());
         }
         var started = whole.stream().filter(one -> !one.unit().stopped()).toList();
         if (cluster.isMajority(started)) {
-            return alreadyStarted(started, cluster, refusals);
+            return refuseAlreadyStarted(started, cluster, refusals);
         }
         // A joint start claims to lose nothing. Where the start gate doubts that, the lone start keeps each copy and
         // names
         // the loss.
-        var together = new MajorityRestart(ask, cluster).plan(whole);
+        var together = new MajorityRestartPlanner(ask, cluster).plan(whole);
         return new StartReview(cluster.seen(), together)
                         .objection()
                         .filter(unsafe -> unsafe.reason() == StartVerdict.Reason.DATA)
                         .isPresent()
-                ? alone(ask, cluster, refusals, chosen.get())
+                ? planSingleStart(ask, cluster, refusals, chosen.get())
                 : together;
     }
 
-    private static Remedy withoutSurvivors(LostCluster cluster) {
-        return cluster.unreached().isEmpty()
+    private static Remedy adviseRestore(ClusterWithoutQuorum cluster) {
+        return cluster.unreachedHosts().isEmpty()
                 ? Remedy.ofCommand(
                         "No host holds any, so only a snapshot is left. Writes since that snapshot will be lost.",
                         BotCommand.RESTORE_LATEST)
@@ -202,18 +208,19 @@ public final class RecoverCluster extends BuiltInRunbook {
     }
 
     /// The others give up their data for the chosen member's, so none of them may have more than it has.
-    private static Planned alone(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
+    private static Planned planSingleStart(
+            Ask ask, ClusterWithoutQuorum cluster, Refusals refusals, SurvivingMember chosen) {
         var others = cluster.survivors().stream()
                 .filter(one -> !one.address().equals(chosen.address()))
-                .filter(one -> one.extent().isPresent())
+                .filter(one -> one.dataExtent().isPresent())
                 .toList();
-        if (chosen.extent().isEmpty() && !others.isEmpty()) {
-            return notComparable(refusals, chosen, others);
+        if (chosen.dataExtent().isEmpty() && !others.isEmpty()) {
+            return refuseIncomparable(refusals, chosen, others);
         }
-        return unlessBehind(others, new LoneStart(ask, cluster, refusals, chosen));
+        return planUnlessBehind(others, new ForceNewClusterPlanner(ask, cluster, refusals, chosen));
     }
 
-    private static Planned unlessBehind(List<Survivor> others, LoneStart start) {
+    private static Planned planUnlessBehind(List<SurvivingMember> others, ForceNewClusterPlanner start) {
         var chosen = start.chosen();
         return others.stream()
                 .filter(one -> one.isAheadOf(chosen))
@@ -221,8 +228,8 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .<Planned>map(more -> start.refusals()
                         .no(
                                 more.address() + " holds more than "
-                                        + chosen.address() + ": " + more.amount() + ", against "
-                                        + chosen.amount()
+                                        + chosen.address() + ": " + more.describeAmount() + ", against "
+                                        + chosen.describeAmount()
                                         + ".",
                                 Remedy.ofCommand(new RebuildSource(
                                                         start.cluster().seen())
@@ -232,12 +239,12 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .orElseGet(start::plan);
     }
 
-    private static Refusal notComparable(Refusals refusals, Survivor chosen, List<Survivor> others) {
+    private static Refusal refuseIncomparable(Refusals refusals, SurvivingMember chosen, List<SurvivingMember> others) {
         var at = chosen.address();
         var unit = chosen.unit();
         return refusals.no(
-                "I cannot compare the data: " + chosen.line() + ", and "
-                        + others.stream().map(Survivor::holds).collect(Collectors.joining(", ")) + ".",
+                "I cannot compare the data: " + chosen.describe() + ", and "
+                        + others.stream().map(SurvivingMember::describeHolding).collect(Collectors.joining(", ")) + ".",
                 Remedy.beforeAskingAgain(
                         unit.running()
                                 ? "Run `" + unit.stopCommand() + "` on " + at
@@ -247,13 +254,14 @@ public final class RecoverCluster extends BuiltInRunbook {
     }
 
     /// Another start would change nothing, and force-new-cluster on one member would discard what the others have.
-    private static Refusal alreadyStarted(List<Survivor> started, LostCluster cluster, Refusals refusals) {
+    private static Refusal refuseAlreadyStarted(
+            List<SurvivingMember> started, ClusterWithoutQuorum cluster, Refusals refusals) {
         return refusals.no(
                 started.size() + " of " + cluster.voterCount()
                         + " members have their data and are started, on "
                         + started.stream().map(one -> one.address().value()).collect(Collectors.joining(", "))
                         + ". They form no quorum: they exit again or do not find each other. Nothing is lost yet.",
-                mayBeHidden(started, cluster) + howFar(started) + " their journals (`journalctl -u "
+                adviseOnHiddenQuorum(started, cluster) + describeKnownData(started) + " their journals (`journalctl -u "
                         + started.getFirst().unit().name()
                         + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
                         + " clock skew. Delete nothing. If you cannot fix one of them, stop etcd"
@@ -261,7 +269,7 @@ public final class RecoverCluster extends BuiltInRunbook {
     }
 
     /// The files of a cluster to which nobody writes look the same with and without a quorum.
-    private static String mayBeHidden(List<Survivor> started, LostCluster cluster) {
+    private static String adviseOnHiddenQuorum(List<SurvivingMember> started, ClusterWithoutQuorum cluster) {
         var silent = started.stream()
                 .filter(one -> one.unit().running())
                 .filter(one -> one.isSilent(cluster.seen()))
@@ -275,12 +283,12 @@ public final class RecoverCluster extends BuiltInRunbook {
     }
 
     /// A member that serves no clients can still hold data that the answering members have lost.
-    private static String howFar(List<Survivor> started) {
-        var known = started.stream().filter(one -> one.extent().isPresent()).toList();
+    private static String describeKnownData(List<SurvivingMember> started) {
+        var known = started.stream().filter(one -> one.dataExtent().isPresent()).toList();
         return started.stream()
-                .filter(one -> one.extent().isEmpty() && !known.isEmpty())
+                .filter(one -> one.dataExtent().isEmpty() && !known.isEmpty())
                 .findFirst()
-                .map(one -> known.stream().map(Survivor::holds).collect(Collectors.joining(", "))
+                .map(one -> known.stream().map(SurvivingMember::describeHolding).collect(Collectors.joining(", "))
                         + ". I cannot read the data on "
                         + one.address()
                         + " while etcd runs there. It serves no clients now. If it may have newer data, run `"

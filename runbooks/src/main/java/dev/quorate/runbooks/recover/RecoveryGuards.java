@@ -13,43 +13,44 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The reasons to refuse any work on a cluster without quorum: a member may be alive where the bot cannot see it.
-record RecoveryGuards(Refusals refusals, LostCluster cluster) {
+record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
     /// `lost`: hosts that somebody has stated to be off.
-    Optional<Refusal> refusal(Set<Address> lost) {
+    Optional<Refusal> findRefusal(Set<Address> lost) {
         return BlockingFindings.findBotFault(cluster.seen())
                 .map(refusals::forCause)
-                .or(this::foreign)
-                .or(() -> unseen(lost))
-                .or(() -> notLost(lost))
-                .or(this::answersFromNowhere)
-                .or(() -> refusals.generations(cluster.ages()))
-                .or(this::unknownAge)
-                .or(this::units)
-                .or(this::parked)
-                .or(() ->
-                        cluster.isSplit() ? Optional.empty() : severalClusters().or(this::duplicateMembers));
+                .or(this::refuseForeignManager)
+                .or(() -> refuseUnreachedHost(lost))
+                .or(() -> refuseFalselyLost(lost))
+                .or(this::refuseUnstoppable)
+                .or(() -> refusals.generations(cluster.versions()))
+                .or(this::refuseUnknownVersion)
+                .or(this::checkUnits)
+                .or(this::refuseParkedManifest)
+                .or(() -> cluster.isSplit()
+                        ? Optional.empty()
+                        : refuseSeveralClusters().or(this::refuseDuplicateMembers));
     }
 
     /// An old peer that comes back talks to the new cluster, because the id stays the same. Two are the old majority.
-    private Optional<Refusal> unseen(Set<Address> lost) {
-        return cluster.unreached().stream()
+    private Optional<Refusal> refuseUnreachedHost(Set<Address> lost) {
+        return cluster.unreachedHosts().stream()
                 .filter(host -> !lost.contains(host.address()))
                 .findFirst()
                 .map(host -> refusals.no(
                         host.address() + " is out of my reach: " + host.why()
                                 + ". If a member is there, it could come back in the middle of the recovery.",
-                        "Make it reachable, then ask again. " + whatLostMeans()
+                        "Make it reachable, then ask again. " + explainLostOption()
                                 + " So only if you know that it is off and stays off, ask again and add `lost "
                                 + String.join(
                                         ",",
-                                        cluster.unreached().stream()
+                                        cluster.unreachedHosts().stream()
                                                 .map(one -> one.address().value())
                                                 .toList())
                                 + "`."));
     }
 
-    private String whatLostMeans() {
-        var gone = cluster.unreached().size();
+    private String explainLostOption() {
+        var gone = cluster.unreachedHosts().size();
         return gone == 1
                 ? "To go on without it, you can declare it `lost`. If it is only cut off by the network, that discards"
                         + " writes that only it has."
@@ -58,9 +59,9 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                         + " made there since.";
     }
 
-    private Optional<Refusal> notLost(Set<Address> lost) {
+    private Optional<Refusal> refuseFalselyLost(Set<Address> lost) {
         return lost.stream()
-                .filter(address -> !cluster.bare().contains(address))
+                .filter(address -> !cluster.hostsWithoutUnit().contains(address))
                 .filter(address -> !cluster.unreachedAddresses().contains(address))
                 .findFirst()
                 .map(address -> cluster.memberHosts().contains(address)
@@ -73,7 +74,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                                 Remedy.beforeAskingAgain("Leave it out of `lost`, or correct it.")));
     }
 
-    private Optional<Refusal> foreign() {
+    private Optional<Refusal> refuseForeignManager() {
         return cluster.memberHosts().stream()
                 .flatMap(address -> cluster.seen().host(address).stream())
                 .flatMap(host -> host
@@ -85,8 +86,8 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .findFirst();
     }
 
-    private Optional<Refusal> units() {
-        return cluster.places().stream()
+    private Optional<Refusal> checkUnits() {
+        return cluster.usableHosts().stream()
                 .flatMap(place -> {
                     var guards = new HostGuards(refusals, cluster.seen(), place);
                     return new SimplerRemedies(refusals, cluster.seen())
@@ -101,15 +102,15 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     }
 
     /// kubelet would start, and etcd would not.
-    private Optional<Refusal> parked() {
-        return cluster.places().stream()
+    private Optional<Refusal> refuseParkedManifest() {
+        return cluster.usableHosts().stream()
                 .flatMap(place -> new HostGuards(refusals, cluster.seen(), place).checkManifest().stream())
                 .findFirst();
     }
 
     /// A member that answers without a quorum is alive and must be stopped. If its host cannot be worked on, nobody
     /// can stop it, even if it was declared lost.
-    private Optional<Refusal> answersFromNowhere() {
+    private Optional<Refusal> refuseUnstoppable() {
         return cluster.seen().answered().stream()
                 .filter(view ->
                         cluster.unreachedAddresses().contains(view.endpoint().address()))
@@ -123,10 +124,10 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
 
     /// Refuses an etcd 2 unit whose program does not report its version. The steps for one generation would fail on
     /// the other, and only after the point of no return.
-    private Optional<Refusal> unknownAge() {
-        return cluster.ages().seen().isEmpty()
+    private Optional<Refusal> refuseUnknownVersion() {
+        return cluster.versions().seen().isEmpty()
                 ? cluster.survivors().stream()
-                        .map(Survivor::place)
+                        .map(SurvivingMember::place)
                         .filter(place -> place.unit().name().equals("etcd2.service"))
                         .findFirst()
                         .map(place -> refusals.no(
@@ -138,8 +139,8 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 : Optional.empty();
     }
 
-    private Optional<Refusal> severalClusters() {
-        var clusters = cluster.clusters();
+    private Optional<Refusal> refuseSeveralClusters() {
+        var clusters = cluster.clusterIds();
         return clusters.size() > 1
                 ? Optional.of(refusals.no(
                         "The hosts hold logs of different clusters: "
@@ -156,7 +157,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     }
 
     /// Two copies of one member would be two voters with one id.
-    private Optional<Refusal> duplicateMembers() {
+    private Optional<Refusal> refuseDuplicateMembers() {
         var survivors = cluster.survivors();
         return survivors.stream()
                 .filter(one -> survivors.stream()

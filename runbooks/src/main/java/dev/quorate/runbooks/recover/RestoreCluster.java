@@ -36,60 +36,60 @@ public final class RestoreCluster extends BuiltInRunbook {
         var refusals = new Refusals("I did not plan to restore " + ask.cluster() + ".");
         return seen.health() instanceof ClusterHealth.Blind
                 ? refusals.unclear(seen)
-                : Plans.reviewed(seen, look -> {
-                    var cluster = new LostCluster(look);
-                    return ServingCluster.of(cluster)
-                            .<Planned>flatMap(serving -> serving.lacksData(refusals))
+                : Plans.reviewed(seen, observed -> {
+                    var cluster = new ClusterWithoutQuorum(observed);
+                    return ServingClusterRestore.of(cluster)
+                            .<Planned>flatMap(serving -> serving.refuseIfLackingData(refusals))
                             .orElseGet(() -> planFor(ask, cluster, refusals));
                 });
     }
 
-    private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
+    private static Planned planFor(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
         return cluster.generation() == Generation.V2
-                ? ofOldAge(cluster, refusals)
-                : fromSnapshot(ask, cluster, refusals);
+                ? refuseEtcd2(cluster, refusals)
+                : planFromSnapshot(ask, cluster, refusals);
     }
 
     /// An etcd 2 backup is a data directory. A member starts from it in the same way as a survivor.
-    private static Refusal ofOldAge(LostCluster cluster, Refusals refusals) {
+    private static Refusal refuseEtcd2(ClusterWithoutQuorum cluster, Refusals refusals) {
         return refusals.no(
-                "The cluster runs etcd " + cluster.ages().oldest()
+                "The cluster runs etcd " + cluster.versions().oldest()
                         + ", which has no snapshots. Its backups are data directories written by `etcdctl backup`.",
                 "Find a backup: `backup.quorate-...` in the data directory of the host that made it. Stop etcd on one"
                     + " host, and move its `member` directory aside. Put the backup's `member` directory there, with"
                     + " the same owner. Then ask `recover cluster from` that host.");
     }
 
-    private static Planned fromSnapshot(Ask ask, LostCluster cluster, Refusals refusals) {
-        var snapshot = snapshot(cluster.seen(), ask.word("SNAPSHOT"));
+    private static Planned planFromSnapshot(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
+        var snapshot = findSnapshot(cluster.seen(), ask.word("SNAPSHOT"));
         if (snapshot.isEmpty()) {
-            return unknown(cluster.seen(), ask.word("SNAPSHOT"), refusals);
+            return refuseUnknownSnapshot(cluster.seen(), ask.word("SNAPSHOT"), refusals);
         }
         var lost = new LostHosts(ask, cluster, refusals);
-        return cluster.leftovers(ask)
+        return cluster.planCleanup(ask)
                 .orElseGet(() -> ByHand.of(cluster.seen(), refusals)
                         .map(hands -> hands.restore(
                                 snapshot.get(),
                                 cluster.voters(),
                                 ask.targets(LostHosts.SLOT),
                                 Stream.concat(
-                                                new Doubts(snapshot.get(), cluster.seen()).remarks().stream(),
-                                                new RestoredLogin(snapshot.get()).warning().stream())
+                                                new SnapshotWarnings(snapshot.get(), cluster.seen()).remarks().stream(),
+                                                new LoginAfterRestore(snapshot.get()).warning().stream())
                                         .toList()))
-                        .or(() -> new RecoveryGuards(refusals, cluster).refusal(lost.absent()))
-                        .or(() -> ServingCluster.of(cluster).flatMap(serving -> serving.refusal(refusals)))
-                        .or(() -> lost.refusal(snapshot.get()))
+                        .or(() -> new RecoveryGuards(refusals, cluster).findRefusal(lost.absentHosts()))
+                        .or(() -> ServingClusterRestore.of(cluster).flatMap(serving -> serving.findRefusal(refusals)))
+                        .or(() -> lost.findRefusal(snapshot.get()))
                         .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> new Restoration(ask, cluster, refusals, snapshot.get()).plan()));
+                        .orElseGet(() -> new SnapshotRestorePlanner(ask, cluster, refusals, snapshot.get()).plan()));
     }
 
-    private static Optional<Snapshot> snapshot(ClusterState seen, String word) {
+    private static Optional<Snapshot> findSnapshot(ClusterState seen, String word) {
         return word.equalsIgnoreCase("latest")
                 ? seen.snapshot()
                 : seen.catalog().findByName(word);
     }
 
-    private static Planned unknown(ClusterState seen, String word, Refusals refusals) {
+    private static Planned refuseUnknownSnapshot(ClusterState seen, String word, Refusals refusals) {
         var known = seen.catalog()
                 .undamaged()
                 .limit(5)

@@ -11,13 +11,13 @@ import java.util.Optional;
 /// data then looks like the broken one.
 ///
 /// - `chosen`: the member that has the data
-record StaleMajority(Survivor chosen, Copies copies) {
+record StaleMajority(SurvivingMember chosen, Copies copies) {
     /// Returns empty if the cluster has all of the named member's data, or if that is unknown.
-    static Optional<StaleMajority> by(Ask ask, LostCluster cluster) {
+    static Optional<StaleMajority> find(Ask ask, ClusterWithoutQuorum cluster) {
         if (!(cluster.seen().health() instanceof ClusterHealth.Clear health) || cluster.isSplit()) {
             return Optional.empty();
         }
-        var named = cluster.named(ask.target("X"));
+        var named = cluster.findHosts(ask.target("X"));
         var copies = new Copies(cluster.seen(), health);
         return cluster.survivors().stream()
                 .filter(one -> named.size() == 1 && one.address().equals(named.getFirst()))
@@ -28,7 +28,7 @@ record StaleMajority(Survivor chosen, Copies copies) {
     }
 
     /// Returns the other hosts that have data which the majority lacks. That they have the same is no reason to stop.
-    List<Survivor> allies(LostCluster cluster) {
+    List<SurvivingMember> othersWithUniqueData(ClusterWithoutQuorum cluster) {
         return cluster.survivors().stream()
                 .filter(one -> !one.equals(chosen) && !one.isEmpty())
                 .filter(one -> Copies.isUnique(copies.standing(one.address()))
@@ -38,7 +38,7 @@ record StaleMajority(Survivor chosen, Copies copies) {
     }
 
     /// Warns the approvers that everything written to the healthy majority since then will be lost from the cluster.
-    String remark() {
+    String warning() {
         return "WARNING: " + copies.words(chosen.address())
                 + ". I stop the healthy members. All that clients wrote to them since they lost their data is not in"
                 + " the cluster afterwards. That data is moved aside, not deleted.";

@@ -15,17 +15,17 @@ import java.util.List;
 
 /// The alarms in the databases of the members that go on. etcd raises them again at every start, even if they name a
 /// member that is gone, and refuses writes until they are cleared.
-record StoredAlarms(Ask ask, List<Survivor> goingOn) {
+record StoredAlarms(Ask ask, List<SurvivingMember> goingOn) {
 
     boolean isEmpty() {
         return alarms().isEmpty();
     }
 
-    Step clear() {
-        return clear(ask, quota());
+    Step disarmStep() {
+        return disarmStep(ask, smallestQuota());
     }
 
-    static Step clear(Ask ask, long quota) {
+    static Step disarmStep(Ask ask, long quota) {
         return new Step(
                 "Disarm old alarms",
                 Risk.CHANGING,
@@ -39,15 +39,15 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
 
     List<String> remarks() {
         var remarks = new ArrayList<String>();
-        if (has(Alarm.Kind.NOSPACE)) {
+        if (hasAlarm(Alarm.Kind.NOSPACE)) {
             remarks.add("The data has a NOSPACE alarm, which I disarm. If the database is still at its quota of "
-                    + quota()
+                    + smallestQuota()
                     + " bytes, the alarm stays. Then all members come back, but etcd refuses writes until you"
                     + " free space; `health` says how.");
         }
-        if (has(Alarm.Kind.CORRUPT)) {
+        if (hasAlarm(Alarm.Kind.CORRUPT)) {
             remarks.add(
-                    goingOn.size() == 1 && mayMean(goingOn.getFirst())
+                    goingOn.size() == 1 && mayBeCorrupt(goingOn.getFirst())
                             ? "WARNING: The data has a CORRUPT alarm, and "
                                     + goingOn.getFirst().address()
                                     + " itself may be the corrupt member. I disarm the alarm, and all members get this"
@@ -57,14 +57,14 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
         return remarks;
     }
 
-    private boolean mayMean(Survivor one) {
+    private boolean mayBeCorrupt(SurvivingMember one) {
         return alarms().stream()
                 .filter(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)
                 .anyMatch(alarm -> alarm.member().isNobody()
                         || alarm.member().equals(one.log().member()));
     }
 
-    private boolean has(Alarm.Kind kind) {
+    private boolean hasAlarm(Alarm.Kind kind) {
         return alarms().stream().anyMatch(alarm -> alarm.kind() == kind);
     }
 
@@ -75,11 +75,11 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
                 .toList();
     }
 
-    private long quota() {
-        return quota(goingOn.stream().map(Survivor::place).toList());
+    private long smallestQuota() {
+        return smallestQuota(goingOn.stream().map(SurvivingMember::place).toList());
     }
 
-    static long quota(List<EtcdHost> places) {
+    static long smallestQuota(List<EtcdHost> places) {
         return places.stream().mapToLong(place -> place.unit().quota()).min().orElse(UnitFacts.DEFAULT_QUOTA);
     }
 }

@@ -17,7 +17,7 @@ import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.runbooks.recover.LostCluster;
+import dev.quorate.runbooks.recover.ClusterWithoutQuorum;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
@@ -47,8 +47,8 @@ public final class RenewCertificates extends BuiltInRunbook {
             case ClusterHealth.Clear health ->
                 plan(ask, seen, refusals, Optional.of(health.id()), Arithmetic.of(health));
             case ClusterHealth.NoQuorum _ -> {
-                var lost = new LostCluster(seen);
-                yield plan(ask, seen, refusals, lost.clusterId(), lost.arithmetic());
+                var lost = new ClusterWithoutQuorum(seen);
+                yield plan(ask, seen, refusals, lost.clusterId(), lost.votingSeats());
             }
         });
     }

@@ -223,8 +223,8 @@ class AfterRestoreTest {
         var hosts = ALL.stream().map(number -> new Address("10.0.1." + number)).toList();
         var seen = scene.state().with(new Lineage(List.of(), Set.of(), 0, Set.copyOf(hosts)));
 
-        assertThat(new LostCluster(scene.state()).memberHosts()).isEmpty();
-        assertThat(new LostCluster(seen).memberHosts()).isEqualTo(hosts);
+        assertThat(new ClusterWithoutQuorum(scene.state()).memberHosts()).isEmpty();
+        assertThat(new ClusterWithoutQuorum(seen).memberHosts()).isEqualTo(hosts);
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A restore of a snapshot whose users are not those of the cluster.
-class RestoredLoginTest {
+class LoginAfterRestoreTest {
     private static final String RESTORE = "restore cluster from latest because it is time";
 
     private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(5, 0, 0), "3.6.7");

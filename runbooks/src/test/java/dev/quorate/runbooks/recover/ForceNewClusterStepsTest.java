@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a recovery does with data when it does not go as planned.
-class LoneMemberTest {
+class ForceNewClusterStepsTest {
     private static final String ASK = "recover cluster from 10.0.1.1";
 
     private static RehearsalBot loneSurvivor() {

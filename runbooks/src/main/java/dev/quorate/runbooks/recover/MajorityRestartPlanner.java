@@ -22,29 +22,29 @@ import java.util.stream.Stream;
 /// The plan for a majority that still has its data and was only stopped. It starts all members before it waits for
 /// any, because one alone finds no quorum (k0sproject/k0sctl#561). Nothing is lost, not even the last write. A
 /// member that lags behind the majority starts last, after a comparison.
-record MajorityRestart(Ask ask, LostCluster cluster) {
-    Plan plan(List<Survivor> survivors) {
+record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
+    Plan plan(List<SurvivingMember> survivors) {
         var steps = new ArrayList<Step>();
         var empty = emptyMembersToStop(survivors);
         empty.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
-        var last = startedLast(survivors);
+        var last = findLaggingMembers(survivors);
         var first = survivors.stream().filter(one -> !last.contains(one)).toList();
         last.stream()
-                .map(Survivor::place)
+                .map(SurvivingMember::place)
                 .filter(place -> !place.unit().stopped())
                 .forEach(place -> steps.add(HostSteps.hold(place, Risk.DISASTER, new Check.Anything())));
         steps.addAll(compareLogs(first));
-        first.forEach(one -> steps.add(start(one.place(), new Check.Anything())));
+        first.forEach(one -> steps.add(startStep(one.place(), new Check.Anything())));
         if (!last.isEmpty()) {
-            steps.add(VerifySteps.votersHealthy(ask, voters(first), 120));
+            steps.add(VerifySteps.votersHealthy(ask, countVoters(first), 120));
         }
         last.forEach(one -> steps.addAll(startIfCovered(one)));
-        var voters = voters(survivors);
+        var voters = countVoters(survivors);
         steps.add(VerifySteps.votersHealthy(ask, voters, 120));
         steps.add(VerifySteps.sameData(ask, voters));
         var alarms = new StoredAlarms(ask, survivors);
         if (!alarms.isEmpty()) {
-            steps.add(alarms.clear());
+            steps.add(alarms.disarmStep());
         }
         empty.forEach(place ->
                 steps.add(HostSteps.unmaskUnchanged(place, new ClusterCheck.HealthyVoters(voters), Risk.DISASTER)));
@@ -55,8 +55,8 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
                 version(survivors).toString(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
-                cluster.arithmetic(),
-                Stream.concat(survivors.stream().map(Survivor::place), empty.stream())
+                cluster.votingSeats(),
+                Stream.concat(survivors.stream().map(SurvivingMember::place), empty.stream())
                         .map(EtcdHost::focus)
                         .toList(),
                 remarks(survivors),
@@ -66,7 +66,7 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
     /// Returns the members that a majority is ahead of. Such a member may merely lag, or hold the only copy of another
     /// history if the majority lost its disks and has written more since. Only the running majority can tell which;
     /// logs cannot.
-    private List<Survivor> startedLast(List<Survivor> survivors) {
+    private List<SurvivingMember> findLaggingMembers(List<SurvivingMember> survivors) {
         return survivors.stream()
                 .filter(one -> cluster.isMajority(
                         survivors.stream().filter(other -> other.isAheadOf(one)).toList()))
@@ -75,64 +75,64 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
 
     /// A majority may need a member that lacks committed entries, and that member must not win the election. A running
     /// member does not report the term of its last entry, so it is stopped to read it.
-    private List<Step> compareLogs(List<Survivor> first) {
+    private List<Step> compareLogs(List<SurvivingMember> first) {
         var furthest = first.getFirst();
         var lacking =
                 first.stream().filter(one -> one.lacksCommittedOf(furthest)).toList();
         var running = Stream.concat(Stream.of(furthest), lacking.stream())
-                .filter(one -> one.end().isEmpty())
-                .map(Survivor::place)
+                .filter(one -> one.logEnd().isEmpty())
+                .map(SurvivingMember::place)
                 .toList();
         if (lacking.isEmpty() || running.isEmpty()) {
             return List.of();
         }
         var steps = new ArrayList<Step>();
         running.forEach(place -> steps.add(HostSteps.hold(place, Risk.DISASTER, new Check.Anything())));
-        var check = new DataCheck.NotOverruled(furthest.address(), Survivor.hostsOf(lacking));
+        var check = new DataCheck.NotOverruled(furthest.address(), SurvivingMember.hostsOf(lacking));
         steps.add(VerifySteps.that(ask, "Compare the logs of the stopped members", check, 120));
         running.forEach(place -> steps.add(HostSteps.unmaskForGood(place, new Check.Anything(), Risk.DISASTER)));
         return steps;
     }
 
-    private List<Step> startIfCovered(Survivor one) {
+    private List<Step> startIfCovered(SurvivingMember one) {
         var place = one.place();
         var covered = new DataCheck.DownWithoutMore(one.log().member(), place.address());
         return place.unit().stopped()
-                ? List.of(start(place, covered))
-                : List.of(HostSteps.unmaskForGood(place, covered, Risk.DISASTER), start(place, covered));
+                ? List.of(startStep(place, covered))
+                : List.of(HostSteps.unmaskForGood(place, covered, Risk.DISASTER), startStep(place, covered));
     }
 
-    private int voters(List<Survivor> some) {
+    private int countVoters(List<SurvivingMember> some) {
         return (int) some.stream().filter(one -> !one.isLearner(cluster.seen())).count();
     }
 
     /// Returns the members without data that systemd starts. Together with lagging members they could form a
     /// majority and elect one of those before the member with all data is up, which would overwrite what only that
     /// member has. They stay down until the others have a quorum.
-    private List<EtcdHost> emptyMembersToStop(List<Survivor> survivors) {
+    private List<EtcdHost> emptyMembersToStop(List<SurvivingMember> survivors) {
         var whole = survivors.stream()
                 .filter(one -> survivors.stream().noneMatch(one::lacksCommittedOf))
                 .toList();
         return cluster.isMajority(whole)
                 ? List.of()
-                : cluster.places().stream()
+                : cluster.usableHosts().stream()
                         .filter(place -> !place.unit().stopped())
-                        .filter(place ->
-                                Survivor.findAt(place.address(), survivors).isEmpty())
+                        .filter(place -> SurvivingMember.findAt(place.address(), survivors)
+                                .isEmpty())
                         .toList();
     }
 
-    private List<String> remarks(List<Survivor> survivors) {
+    private List<String> remarks(List<SurvivingMember> survivors) {
         var remarks = new ArrayList<String>();
         remarks.add(survivors.size() + " of " + cluster.voterCount()
                 + " members have their data and are started together. That loses nothing.");
-        survivors.forEach(one -> remarks.add(one.line() + "."));
-        startedLast(survivors)
+        survivors.forEach(one -> remarks.add(one.describe() + "."));
+        findLaggingMembers(survivors)
                 .forEach(one -> remarks.add(one.address() + " starts last, and only if the others have all its data."));
-        remarks.addAll(cluster.furtherThan(survivors));
+        remarks.addAll(cluster.warnOfNewerCopies(survivors));
         remarks.addAll(new StoredAlarms(ask, survivors).remarks());
         cluster.memberHosts().stream()
-                .filter(address -> Survivor.findAt(address, survivors).isEmpty())
+                .filter(address -> SurvivingMember.findAt(address, survivors).isEmpty())
                 .forEach(address -> remarks.add(address + " is left as it is. When the others have a quorum, ask `"
                         + (cluster.seen().facts(address).isPresent() ? "replace" : "remove") + " member " + address
                         + "`."));
@@ -145,14 +145,14 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
         return remarks;
     }
 
-    private Version version(List<Survivor> survivors) {
+    private Version version(List<SurvivingMember> survivors) {
         return cluster.generation() == Generation.V2
-                ? cluster.ages().oldest()
+                ? cluster.versions().oldest()
                 : survivors.getFirst().place().version();
     }
 
     /// The step itself is harmless, but the guards need the risk DISASTER for work on a cluster without quorum.
-    private Step start(EtcdHost place, Check before) {
+    private Step startStep(EtcdHost place, Check before) {
         var runs = new HostCheck.Runs(place.address(), place.unit().name());
         return HostSteps.startEtcd(place, cluster.peerUrl(place), Risk.DISASTER, before, runs, 60);
     }

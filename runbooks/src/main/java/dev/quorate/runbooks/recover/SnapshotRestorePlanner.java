@@ -31,43 +31,45 @@ import java.util.stream.Stream;
 /// The restore plan: stop all hosts, set their data aside, restore the snapshot on each, and start all together. No
 /// boot starts etcd meanwhile: on empty data directories it would bootstrap an empty cluster and serve it. A cluster
 /// that serves gets the snapshot's file before it is stopped, which keeps the outage short.
-record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot snapshot) {
+record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals, Snapshot snapshot) {
     Planned plan() {
-        var source = new NewCluster.Source(
+        var source = new NewClusterSteps.RestoreSource(
                 "snapshot",
                 snapshotName(),
                 snapshot.at(),
                 snapshot.revision(),
                 snapshot.bytes(),
                 !snapshot.alarms().isEmpty(),
-                new RestoredLogin(snapshot).admitsBot());
-        var anew = new NewCluster(
+                new LoginAfterRestore(snapshot).admitsBot());
+        var anew = new NewClusterSteps(
                 ask,
                 cluster,
-                cluster.places(),
+                cluster.usableHosts(),
                 source,
-                serving().map(now -> now.health().id()));
+                servingCluster().map(now -> now.health().id()));
         return anew.plan(refusals, genesis -> plan(anew, genesis));
     }
 
-    private Plan plan(NewCluster anew, Genesis genesis) {
+    private Plan plan(NewClusterSteps anew, Genesis genesis) {
         var places = anew.places();
         var steps = new ArrayList<Step>();
-        serving().ifPresent(now -> {
-            steps.add(now.backup(ask));
-            places.forEach(place -> steps.add(send(place, new Check.Anything())));
+        servingCluster().ifPresent(now -> {
+            steps.add(now.snapshotStep(ask));
+            places.forEach(place -> steps.add(sendSnapshotStep(place, new Check.Anything())));
         });
-        var stopping = serving().map(ServingCluster::inOrderOfStopping).orElse(places);
+        var stopping =
+                servingCluster().map(ServingClusterRestore::hostsInStopOrder).orElse(places);
         stopping.stream()
                 .filter(place -> place.unit().startsAtBoot())
                 .forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
         stopping.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
         places.forEach(place -> steps.add(HostSteps.setAside(place, cluster.fileSuffix(), Risk.DISASTER)));
-        if (serving().isEmpty()) {
-            places.forEach(place -> steps.add(send(place, new HostCheck.NoData(place.address(), place.data()))));
+        if (servingCluster().isEmpty()) {
+            places.forEach(
+                    place -> steps.add(sendSnapshotStep(place, new HostCheck.NoData(place.address(), place.data()))));
         }
-        steps.addAll(anew.start(genesis));
-        steps.addAll(anew.verify(genesis));
+        steps.addAll(anew.restoreAndStart(genesis));
+        steps.addAll(anew.verifySteps(genesis));
         if (places.size() > 1 && anew.source().admitsBot()) {
             steps.add(VerifySteps.sameData(ask, places.size()));
         }
@@ -78,17 +80,17 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 anew.version().toString(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
-                cluster.arithmetic(),
+                cluster.votingSeats(),
                 places.stream().map(EtcdHost::focus).toList(),
                 remarks(anew, genesis),
                 steps);
     }
 
-    private Stream<String> alarms(List<EtcdHost> places) {
+    private Stream<String> describeAlarms(List<EtcdHost> places) {
         return snapshot.alarms().stream().map(Alarm::kind).distinct().map(kind -> switch (kind) {
             case NOSPACE ->
                 "The snapshot has a NOSPACE alarm, which I disarm. If its " + snapshot.bytes()
-                        + " bytes fill the quota of " + StoredAlarms.quota(places)
+                        + " bytes fill the quota of " + StoredAlarms.smallestQuota(places)
                         + ", the alarm stays. Then etcd refuses writes until you free space; `health` says how.";
             case CORRUPT ->
                 "WARNING: The snapshot has a CORRUPT alarm. The members had different data when it was saved, so it"
@@ -97,7 +99,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         });
     }
 
-    private Step send(EtcdHost place, Check before) {
+    private Step sendSnapshotStep(EtcdHost place, Check before) {
         var at = place.address();
         return new Step(
                 "Send the snapshot to " + at,
@@ -110,23 +112,23 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 1800);
     }
 
-    private Remarks remarks(NewCluster anew, Genesis genesis) {
+    private Remarks remarks(NewClusterSteps anew, Genesis genesis) {
 
         var remarks = new Remarks.Builder();
         remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
                 + snapshot.describeAge(cluster.seen().at()) + ", revision " + snapshot.revision()
-                + Doubts.keys(snapshot)
+                + SnapshotWarnings.describeKeyCount(snapshot)
                 + ".");
-        remarks.addAll(new RestoredLogin(snapshot).remarks());
-        serving().ifPresent(now -> remarks.addAll(now.remarks(snapshot)));
+        remarks.addAll(new LoginAfterRestore(snapshot).remarks());
+        servingCluster().ifPresent(now -> remarks.addAll(now.remarks(snapshot)));
         remarks.addAll(anew.remarks(genesis));
         if (anew.source().admitsBot()) {
-            alarms(anew.places()).forEach(remarks::add);
+            describeAlarms(anew.places()).forEach(remarks::add);
         }
-        remarks.addAll(new Doubts(snapshot, cluster.seen()).remarks());
+        remarks.addAll(new SnapshotWarnings(snapshot, cluster.seen()).remarks());
         cluster.survivors().stream()
                 .filter(one -> !one.isEmpty() && !isHeldByQuorum(one))
-                .map(this::givenUp)
+                .map(this::describeDiscardedData)
                 .forEach(remarks::add);
         remarks.addAll(anew.bootWarnings());
 
@@ -137,30 +139,31 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
     }
 
     /// Whether the serving cluster is known to have all of this member's data, so that the card's figures include it.
-    private boolean isHeldByQuorum(Survivor one) {
+    private boolean isHeldByQuorum(SurvivingMember one) {
         var seen = cluster.seen();
         return seen.health() instanceof ClusterHealth.Clear health
                 && (health.member(one.log().member()).filter(health::healthy).isPresent()
                         || new Copies(seen, health).standing(one.address()) instanceof Copies.Covered);
     }
 
-    private String givenUp(Survivor one) {
+    private String describeDiscardedData(SurvivingMember one) {
         if (one.copy()
-                .filter(new Doubts(snapshot, cluster.seen())::isFromAfterItsLoss)
+                .filter(new SnapshotWarnings(snapshot, cluster.seen())::isFromAfterKeyLoss)
                 .isPresent()) {
-            return one.holds() + ", from after the keys were deleted. That data is moved aside, with all writes since.";
+            return one.describeHolding()
+                    + ", from after the keys were deleted. That data is moved aside, with all writes since.";
         }
         var isLess = one.copy()
                 .filter(Copy.of(snapshot, cluster.seen().lineage())::isAheadOf)
                 .isPresent();
         return isLess
-                ? one.holds() + ", less than the snapshot. That data is moved aside."
-                : "WARNING: " + one.line() + " still has data. " + BotCommand.recover(one.address())
+                ? one.describeHolding() + ", less than the snapshot. That data is moved aside."
+                : "WARNING: " + one.describe() + " still has data. " + BotCommand.recover(one.address())
                         + " may lose less.";
     }
 
-    private Optional<ServingCluster> serving() {
-        return ServingCluster.of(cluster);
+    private Optional<ServingClusterRestore> servingCluster() {
+        return ServingClusterRestore.of(cluster);
     }
 
     private String snapshotName() {

@@ -11,10 +11,10 @@ import java.util.Optional;
 
 /// What a restore means for logins: it brings back the snapshot's users and passwords. A snapshot that locks the bot
 /// out is not refused, because it may be the only copy of the data, and clients have logins of their own.
-record RestoredLogin(Snapshot snapshot) {
+record LoginAfterRestore(Snapshot snapshot) {
 
     boolean admitsBot() {
-        return lockout().isEmpty();
+        return describeLockout().isEmpty();
     }
 
     /// For a restore by a plan or by hand.
@@ -24,7 +24,7 @@ record RestoredLogin(Snapshot snapshot) {
                         "WARNING: Authentication is disabled in this snapshot. After the restore, every client that"
                             + " can connect may read and write all keys, until you set up the users and run `etcdctl"
                             + " auth enable`.")
-                : lockout()
+                : describeLockout()
                         .map(why ->
                                 "WARNING: " + why + ". Clients also need the passwords from the time of the snapshot.");
     }
@@ -43,13 +43,13 @@ record RestoredLogin(Snapshot snapshot) {
                             + " until you run `etcdctl alarm disarm`."));
             remarks.add(
                     Remark.Kind.AFTERWARDS,
-                    "etcd has the users and passwords of the snapshot. " + cure() + " Then ask " + BotCommand.HEALTH
-                            + ".");
+                    "etcd has the users and passwords of the snapshot. " + describeCure() + " Then ask "
+                            + BotCommand.HEALTH + ".");
         }
         return remarks.build();
     }
 
-    private Optional<String> lockout() {
+    private Optional<String> describeLockout() {
         return switch (snapshot.login()) {
             case SnapshotLogin.Unknown _, SnapshotLogin.NotNeeded _, SnapshotLogin.Works _ -> Optional.empty();
             case SnapshotLogin.Unchecked _ ->
@@ -58,7 +58,7 @@ record RestoredLogin(Snapshot snapshot) {
         };
     }
 
-    private String cure() {
+    private String describeCure() {
         if (!(snapshot.login() instanceof SnapshotLogin.Fails(var cause, var name))) {
             return "If my password was another one then, put that into my auth.password-file.";
         }

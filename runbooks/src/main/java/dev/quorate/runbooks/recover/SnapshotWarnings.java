@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// What somebody must know about a snapshot before it is restored, by a plan or by hand.
-record Doubts(Snapshot snapshot, ClusterState seen) {
+record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
     List<String> remarks() {
         var doubts = new ArrayList<String>();
         snapshot.proof()
@@ -32,8 +32,8 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
             doubts.add("I fetched this snapshot from " + snapshot.copy().orElse("the second place") + ".");
         }
         var catalog = seen.catalog();
-        doubts.addAll(aboutItsData(catalog));
-        doubts.addAll(aboutOthers(catalog));
+        doubts.addAll(warnAboutItsData(catalog));
+        doubts.addAll(compareWithOthers(catalog));
         var loss = KeyLoss.in(seen);
         loss.filter(lost -> lost.isBefore(snapshot))
                 .ifPresent(lost -> doubts.add("WARNING: This snapshot was saved after the keys were deleted, so it does"
@@ -42,11 +42,11 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                                 .map(earlier -> " " + BotCommand.restore(earlier)
                                         + (lost.isLikelyIn(earlier) ? " does." : " may."))
                                 .orElse("")));
-        doubts.addAll(new KeptCopies(rivals(catalog, loss)).warnings(Copy.of(snapshot, seen.lineage())));
+        doubts.addAll(new KeptCopies(withRivalCopiesOnly(catalog, loss)).warnings(Copy.of(snapshot, seen.lineage())));
         return doubts;
     }
 
-    private List<String> aboutItsData(SnapshotCatalog catalog) {
+    private List<String> warnAboutItsData(SnapshotCatalog catalog) {
         var doubts = new ArrayList<String>();
         var isSafetyCopy = snapshot.provenance().purpose() == Provenance.Purpose.BEFORE_RESTORE;
         if (catalog.wasReplaced(snapshot)) {
@@ -67,17 +67,19 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                 .isPresent()) {
             doubts.add("WARNING: The members' data differed when this snapshot was saved, and no majority had its data."
                     + catalog.lastWithMajority()
-                            .map(one -> " A majority had that of `" + one.fileName() + "` " + figures(one) + ".")
+                            .map(one ->
+                                    " A majority had that of `" + one.fileName() + "` " + describeAgeAndKeys(one) + ".")
                             .orElse(""));
         }
         return doubts;
     }
 
-    private List<String> aboutOthers(SnapshotCatalog catalog) {
+    private List<String> compareWithOthers(SnapshotCatalog catalog) {
         var doubts = new ArrayList<String>();
         var losses = catalog.listLossesBefore(snapshot);
-        losses.forEach(one -> doubts.add("WARNING: This snapshot may lack data that `" + one.fileName() + "` has "
-                + figures(one) + ". After that one, " + one.provenance().held().orElseThrow() + "."));
+        losses.forEach(one -> doubts.add(
+                "WARNING: This snapshot may lack data that `" + one.fileName() + "` has " + describeAgeAndKeys(one)
+                        + ". After that one, " + one.provenance().held().orElseThrow() + "."));
         catalog.findWithMoreKeys(snapshot)
                 .filter(one -> !losses.contains(one))
                 .ifPresent(one -> doubts.add((one.keyCount()
@@ -85,20 +87,21 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                                         .isHalvedAt(snapshot.keyCount().orElseThrow())
                                 ? "WARNING: "
                                 : "")
-                        + "The older snapshot `" + one.fileName() + "` has more keys " + figures(one) + "."));
+                        + "The older snapshot `" + one.fileName() + "` has more keys " + describeAgeAndKeys(one)
+                        + "."));
         catalog.newerThan(snapshot).stream()
                 .findFirst()
                 .ifPresent(newest -> catalog.findFlaw(newest)
                         .map(SnapshotCatalog.Flaw::clause)
                         .or(() -> catalog.findBeforeLoss(newest).map(_ -> "it is from after a loss of data"))
-                        .ifPresent(why -> doubts.add(
-                                (catalog.isOfAnotherCluster(newest) ? "WARNING: " : "") + "The newest snapshot is `"
-                                        + newest.fileName() + "` " + figures(newest) + ", but " + why + ".")));
+                        .ifPresent(why -> doubts.add((catalog.isOfAnotherCluster(newest) ? "WARNING: " : "")
+                                + "The newest snapshot is `" + newest.fileName() + "` " + describeAgeAndKeys(newest)
+                                + ", but " + why + ".")));
         return doubts;
     }
 
     /// Whether this copy lacks the snapshot's keys: it is from after their deletion, and they have not come back.
-    boolean isFromAfterItsLoss(Copy copy) {
+    boolean isFromAfterKeyLoss(Copy copy) {
         var catalog = seen.catalog();
         return snapshot.provenance()
                 .keysLost()
@@ -109,17 +112,17 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                 .isPresent();
     }
 
-    private String figures(Snapshot one) {
-        return "(" + one.describeAge(seen.at()) + keys(one) + ")";
+    private String describeAgeAndKeys(Snapshot one) {
+        return "(" + one.describeAge(seen.at()) + describeKeyCount(one) + ")";
     }
 
-    static String keys(Snapshot one) {
+    static String describeKeyCount(Snapshot one) {
         return one.keyCount().map(count -> ", " + count.describe()).orElse("");
     }
 
     /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those with
     /// a flaw, and the last observation of a cluster that still has all of it.
-    private ClusterState rivals(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
+    private ClusterState withRivalCopiesOnly(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
         var snapshots = catalog.undamaged()
                 .filter(one -> catalog.findFlaw(one).isEmpty()
                         && loss.filter(lost -> lost.isBefore(one)).isEmpty())
@@ -127,7 +130,7 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
         var before =
                 seen.health() instanceof ClusterHealth.Clear health ? new Copies(seen, health).lost() : seen.before();
         return new ClusterState(seen.name(), seen.at(), seen.endpoints(), seen.hosts(), snapshots)
-                .with(before.filter(then -> !isFromAfterItsLoss(Copy.of(then, seen.lineage()))))
+                .with(before.filter(then -> !isFromAfterKeyLoss(Copy.of(then, seen.lineage()))))
                 .with(seen.lineage())
                 .beside(seen.aside());
     }

@@ -43,56 +43,57 @@ import java.util.stream.Stream;
 
 /// The plan in which one survivor starts alone with force-new-cluster. The setting is removed right afterwards, and
 /// the others rejoin one after the other, as learners first.
-record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
+record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals, SurvivingMember chosen) {
     private static final String COMPARE_ALL = "Verify that no other host has newer data";
 
     Planned plan() {
         if (!chosen.canStartAlone(cluster.seen())) {
-            return new DatabaseRestore(ask, cluster, refusals, chosen).plan(stopping());
+            return new DatabaseRestorePlanner(ask, cluster, refusals, chosen).plan(stopSteps());
         }
-        var planned = room().<Planned>map(refusal -> refusal)
+        var planned = checkDiskSpace()
+                .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Overrides.standingAlone(
                                 refusals,
                                 chosen.place(),
-                                LoneMember.needsSnapshot(cluster, chosen),
+                                ForceNewClusterSteps.needsSnapshot(cluster, chosen),
                                 Stamp.of(cluster.seen()))
-                        .asPlan(forced -> joined(forced, others(), List.of())));
-        return HostGuards.withVersion(version(), others(), refusals, cluster.seen(), planned);
+                        .asPlan(forced -> planJoins(forced, otherHosts(), List.of())));
+        return HostGuards.withVersion(version(), otherHosts(), refusals, cluster.seen(), planned);
     }
 
     /// Computes the overrides for each joining host in turn; any of them may end in a refusal.
-    private Planned joined(Overrides forced, List<EtcdHost> left, List<Joining> joining) {
+    private Planned planJoins(Overrides forced, List<EtcdHost> left, List<Joining> joining) {
         if (left.isEmpty()) {
             return plan(forced, joining).remarking(Joining.remarks(joining));
         }
         var next = left.getFirst();
-        return joinOverrides(next, joining).asPlan(overrides -> {
+        return buildJoinOverrides(next, joining).asPlan(overrides -> {
             var more = new ArrayList<>(joining);
             more.add(new Joining(
                     next, cluster.peerUrl(next), chosen.log().cluster(), version(), overrides, cluster.fileSuffix()));
-            return joined(forced, left.subList(1, left.size()), more);
+            return planJoins(forced, left.subList(1, left.size()), more);
         });
     }
 
     /// The survivor is named by its id, and those that have `joined` by their addresses, because their new ids are not
     /// known yet. Joining compares only peer URLs.
-    private Overrides.Made joinOverrides(EtcdHost place, List<Joining> joined) {
+    private Overrides.Made buildJoinOverrides(EtcdHost place, List<Joining> joined) {
         var seats = new ArrayList<Bootstrap.Seat>();
         seats.add(new Bootstrap.Seat(chosen.log().member().hex(), List.of(cluster.peerUrl(chosen.place()))));
         joined.forEach(one -> seats.add(new Bootstrap.Seat(one.place().address().value(), List.of(one.peerUrl()))));
         var bootstrap = new Bootstrap(seats, place.unit().memberName(), List.of(cluster.peerUrl(place)));
-        var sendsLog = !isOld() && !LoneMember.needsSnapshot(cluster, chosen);
+        var sendsLog = !isEtcd2() && !ForceNewClusterSteps.needsSnapshot(cluster, chosen);
         var replay = sendsLog ? RaftLogReplay.estimateFromSource(at(), cluster.seen()) : RaftLogReplay.NONE;
         var lifted = LiftedQuota.ifNeeded(cluster.seen(), place, chosen.place().version(), replay);
         return Overrides.joining(refusals, place, bootstrap, lifted, Stamp.of(cluster.seen()));
     }
 
-    private List<EtcdHost> others() {
+    private List<EtcdHost> otherHosts() {
         return cluster.hostsBesides(chosen);
     }
 
-    private Optional<Refusal> room() {
-        return others().stream()
+    private Optional<Refusal> checkDiskSpace() {
+        return otherHosts().stream()
                 .flatMap(place -> new HostGuards(refusals, cluster.seen(), place).space(databaseBytes()).stream())
                 .findFirst()
                 .or(() -> new HostGuards(refusals, cluster.seen(), chosen.place()).spaceForCopy(cluster.generation()));
@@ -107,11 +108,11 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         var steps = new ArrayList<Step>();
         var all = new ArrayList<EtcdHost>();
         all.add(chosen.place());
-        all.addAll(others());
-        steps.addAll(stopping());
-        var lone = new LoneMember(ask, cluster, chosen, forced);
-        steps.add(lone.copy());
-        if (isOld()) {
+        all.addAll(otherHosts());
+        steps.addAll(stopSteps());
+        var lone = new ForceNewClusterSteps(ask, cluster, chosen, forced);
+        steps.add(lone.copyStep());
+        if (isEtcd2()) {
             steps.add(HostSteps.backUp(
                     chosen.place(),
                     cluster.fileSuffix(),
@@ -119,12 +120,12 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                     Risk.DISASTER));
         }
         if (commitsLog() || lone.reliesOnItsLog() || chosen.isLearner(cluster.seen())) {
-            steps.add(lone.commitLog());
+            steps.add(lone.commitLogStep());
         }
-        steps.addAll(lone.start());
+        steps.addAll(lone.startSteps());
         var voters = 1;
         for (var joiningHost : joining) {
-            var disabled = founders().contains(joiningHost.place());
+            var disabled = hostsToDisable().contains(joiningHost.place());
             if (disabled && joiningHost.isPod()) {
                 steps.add(HostSteps.enable(joiningHost.place()));
             }
@@ -150,28 +151,28 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 version().toString(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
-                cluster.arithmeticWith(chosen),
+                cluster.votingSeatsWith(chosen),
                 all.stream().map(EtcdHost::focus).toList(),
                 remarks(steps),
                 steps);
     }
 
-    private List<Step> stopping() {
-        return keptSide()
-                .map(side -> side.stopping(ask, chosen, founders()))
-                .or(() -> StaleMajority.by(ask, cluster).map(this::givingUp))
-                .orElseGet(this::stoppingAll);
+    private List<Step> stopSteps() {
+        return findKeptSide()
+                .map(side -> side.stopSteps(ask, chosen, hostsToDisable()))
+                .or(() -> StaleMajority.find(ask, cluster).map(this::stopMajoritySteps))
+                .orElseGet(this::stopAllSteps);
     }
 
-    private Optional<KeptSide> keptSide() {
-        return KeptSide.of(cluster, at());
+    private Optional<SplitBrainRecovery> findKeptSide() {
+        return SplitBrainRecovery.of(cluster, at());
     }
 
-    private List<Step> stoppingAll() {
-        var steps = new ArrayList<>(stoppingTheOthers());
-        steps.add(blocksTheOthers() ? steps.size() : founders().size(), fenceChosen());
+    private List<Step> stopAllSteps() {
+        var steps = new ArrayList<>(stopOthersSteps());
+        steps.add(blocksTheOthers() ? steps.size() : hostsToDisable().size(), fenceChosen());
         var rivals = cluster.survivors().stream()
-                .map(Survivor::address)
+                .map(SurvivingMember::address)
                 .filter(address -> !address.equals(at()))
                 .toList();
         if (!rivals.isEmpty()) {
@@ -182,19 +183,19 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     /// The majority serves, so it is touched only after the chosen member's files, at rest, have shown the reason
     /// again.
-    private List<Step> givingUp(StaleMajority majority) {
-        var allies = Survivor.hostsOf(majority.allies(cluster));
+    private List<Step> stopMajoritySteps(StaleMajority majority) {
+        var allies = SurvivingMember.hostsOf(majority.othersWithUniqueData(cluster));
         var reason = new RecoveryCheck.DownWithMore(
                 chosen.log().member(),
                 at(),
-                others().stream()
+                otherHosts().stream()
                         .map(EtcdHost::address)
                         .filter(host -> !allies.contains(host))
                         .toList());
         var steps = new ArrayList<Step>();
         steps.add(HostSteps.hold(chosen.place(), Risk.DISASTER, reason));
         steps.add(VerifySteps.that(ask, "Verify that the cluster still lacks the data of " + at(), reason, 120));
-        steps.addAll(stoppingTheOthers());
+        steps.addAll(stopOthersSteps());
         steps.add(VerifySteps.that(ask, COMPARE_ALL, reason, 120));
         if (!allies.isEmpty()) {
             steps.add(VerifySteps.that(ask, COMPARE_ALL, new DataCheck.HoldsMost(at(), allies), 120));
@@ -202,18 +203,19 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         return steps;
     }
 
-    private List<Step> stoppingTheOthers() {
+    private List<Step> stopOthersSteps() {
         var steps = new ArrayList<Step>();
-        emptyFirst(founders()).forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
-        emptyFirst(others()).forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
+        sortEmptyFirst(hostsToDisable()).forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
+        sortEmptyFirst(otherHosts())
+                .forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
         return steps;
     }
 
     /// A running member with data keeps those without from founding a cluster, so it is stopped after them.
-    private List<EtcdHost> emptyFirst(List<EtcdHost> places) {
+    private List<EtcdHost> sortEmptyFirst(List<EtcdHost> places) {
         var withData = cluster.survivors().stream()
                 .filter(one -> !one.isEmpty() && !one.unit().stopped())
-                .map(Survivor::address)
+                .map(SurvivingMember::address)
                 .toList();
         return places.stream()
                 .sorted(Comparator.comparing(place -> withData.contains(place.address())))
@@ -226,15 +228,15 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     private boolean blocksTheOthers() {
         return cluster.seen().health() instanceof ClusterHealth.NoQuorum
                 && !chosen.unit().stopped()
-                && others().stream().anyMatch(place -> !place.unit().stopped());
+                && otherHosts().stream().anyMatch(place -> !place.unit().stopped());
     }
 
     /// A follower learns of a commit after the client does, so the uncommitted end of its log may hold acknowledged
     /// writes.
     private boolean commitsLog() {
-        return !isOld()
+        return !isEtcd2()
                 && !(chosen.unit().stopped()
-                        && chosen.end().filter(end -> end.uncommitted() == 0).isPresent());
+                        && chosen.logEnd().filter(end -> end.uncommitted() == 0).isPresent());
     }
 
     /// If the plan is undone, the others may form a majority that lacks the chosen member's data.
@@ -248,15 +250,15 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     /// Returns the hosts that could form a second majority if they rebooted during the run, because a reboot lifts the
     /// mask. With their old logs they are the old cluster; with empty disks they bootstrap one under the old ids.
     /// In a split, one host may be a whole cluster.
-    private List<EtcdHost> founders() {
-        var found = others().stream()
+    private List<EtcdHost> hostsToDisable() {
+        var found = otherHosts().stream()
                 .filter(place -> place.unit().startsAtBoot())
-                .filter(place -> place.wal().isPresent() || canFound(place.unit()))
+                .filter(place -> place.wal().isPresent() || canBootstrap(place.unit()))
                 .toList();
         return cluster.isSplit() || 2 * found.size() > cluster.voterCount() ? found : List.of();
     }
 
-    private static boolean canFound(HostView.UnitFacts unit) {
+    private static boolean canBootstrap(HostView.UnitFacts unit) {
         return unit.setting("ETCD_INITIAL_CLUSTER")
                         .filter(list -> !list.isBlank())
                         .isPresent()
@@ -268,9 +270,10 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     private Remarks remarks(List<Step> steps) {
         var remarks = new Remarks.Builder();
 
-        remarks.add(loss());
-        remarks.addAll(
-                keptSide().map(KeptSide::remarks).orElseGet(() -> List.of(cluster.describeSurvivors(Survivor::line))));
+        remarks.add(describeLoss());
+        remarks.addAll(findKeptSide()
+                .map(SplitBrainRecovery::remarks)
+                .orElseGet(() -> List.of(cluster.describeSurvivors(SurvivingMember::describe))));
         if (chosen.isLearner(cluster.seen())) {
             remarks.add(at() + " is a learner, which etcd cannot start alone. I append its promotion to its log.");
         }
@@ -279,30 +282,30 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                     "The member list has old peer URLs, so the members cannot find each other. Afterwards it has those"
                             + " of their settings.");
         }
-        remarks.addAll(cluster.furtherThan(List.of(chosen)));
-        if (StaleMajority.by(ask, cluster).isEmpty() && !cluster.isSplit()) {
-            remarks.addAll(otherHistories());
+        remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
+        if (StaleMajority.find(ask, cluster).isEmpty() && !cluster.isSplit()) {
+            remarks.addAll(warnOfOtherHistories());
         }
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         jointStartWarning().ifPresent(remarks::add);
-        panic().ifPresent(remarks::add);
-        StaleMajority.by(ask, cluster).map(StaleMajority::remark).ifPresent(remarks::add);
-        cluster.unreached()
+        panicWarning().ifPresent(remarks::add);
+        StaleMajority.find(ask, cluster).map(StaleMajority::warning).ifPresent(remarks::add);
+        cluster.unreachedHosts()
                 .forEach(host -> remarks.add(
                         "You named " + host.address() + " as lost. It must never start with its old data again."));
         partitionWarning().ifPresent(remarks::add);
-        cluster.bare()
+        cluster.hostsWithoutUnit()
                 .forEach(address -> remarks.add(
                         address + " has no etcd unit, so it does not come back. I could not compare its data."));
-        Forecast.of(cluster.arithmeticWith(chosen), steps)
+        Forecast.of(cluster.votingSeatsWith(chosen), steps)
                 .warning()
                 .ifPresent(warning -> remarks.add(warning + " Add one more afterwards."));
-        if (isOld()) {
+        if (isEtcd2()) {
             remarks.add("etcd " + version()
                     + " has no snapshots or learners. So I also run `etcdctl backup`, and add new members as voters.");
             remarks.add("Proxies find the new members by themselves (proxy-refresh-interval, 30 s by default).");
         }
-        if (!version().hasLearners() && !others().isEmpty()) {
+        if (!version().hasLearners() && !otherHosts().isEmpty()) {
             remarks.add("Writes pause between adding the second voter and its start, because etcd " + version()
                     + " has no learners. I prepare its host first, so the start follows at once.");
         }
@@ -314,7 +317,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     }
 
     /// A lower revision does not mean that the chosen member has all of the other's writes.
-    private List<String> otherHistories() {
+    private List<String> warnOfOtherHistories() {
         return cluster.survivors().stream()
                 .filter(one -> !one.equals(chosen) && !one.isEmpty())
                 .filter(one -> one.hasBegunAfter(chosen)
@@ -329,7 +332,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     /// Describes what `lost` does to members that are only unreachable.
     private Optional<String> partitionWarning() {
-        var lost = cluster.unreached();
+        var lost = cluster.unreachedHosts();
         var hosts = String.join(
                 ", ", lost.stream().map(host -> host.address().value()).toList());
         if (lost.isEmpty()) {
@@ -352,7 +355,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     /// Warns that hosts that have left may still be counted. This plan would then discard data that a joint start
     /// keeps.
     private Optional<String> jointStartWarning() {
-        var whole = cluster.survivors().stream().filter(one -> !one.crashes()).count();
+        var whole =
+                cluster.survivors().stream().filter(one -> !one.isCrashing()).count();
         return whole > 1 && !cluster.isSplit() && cluster.voters().isEmpty() && !cluster.isOutvoted(cluster.survivors())
                 ? Optional.of(
                         "WARNING: " + whole + " hosts have intact data. If the cluster had at most " + (2 * whole - 1)
@@ -361,7 +365,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 : Optional.empty();
     }
 
-    private Optional<String> panic() {
+    private Optional<String> panicWarning() {
         return chosen.place()
                 .facts()
                 .etcdVersion()
@@ -372,9 +376,10 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                         + " first. If it panics during the run, say `abort` and ask `restore cluster`.");
     }
 
-    private Remark loss() {
+    private Remark describeLoss() {
         var loss = "Writes that never reached " + at() + " will be lost. ";
-        if (commitsLog() || chosen.end().filter(end -> end.uncommitted() == 0).isPresent()) {
+        if (commitsLog()
+                || chosen.logEnd().filter(end -> end.uncommitted() == 0).isPresent()) {
             return Remark.aboutHost(
                     at().value(),
                     Remark.Kind.KEEPS_ALL_WRITES,
@@ -384,18 +389,18 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         return Remark.of(
                 Remark.Kind.NOTE,
                 loss
-                        + chosen.end()
+                        + chosen.logEnd()
                                 .map(end -> "Up to " + Amounts.count(end.uncommitted(), "entry", "entries")
                                         + " at the end of its own log will be lost too.")
                                 .orElse("I cannot tell how much of the log on " + at() + " is discarded."));
     }
 
-    private boolean isOld() {
+    private boolean isEtcd2() {
         return cluster.generation() == Generation.V2;
     }
 
     private Version version() {
-        return isOld() ? cluster.ages().oldest() : chosen.place().version();
+        return isEtcd2() ? cluster.versions().oldest() : chosen.place().version();
     }
 
     private Address at() {

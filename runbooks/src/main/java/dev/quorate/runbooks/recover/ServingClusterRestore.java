@@ -27,15 +27,15 @@ import java.util.stream.Stream;
 
 /// What a restore has to consider if the cluster still has a quorum. The plan then causes the outage itself, and its
 /// undo must be able to end it.
-record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
-    static Optional<ServingCluster> of(LostCluster cluster) {
+record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear health) {
+    static Optional<ServingClusterRestore> of(ClusterWithoutQuorum cluster) {
         return cluster.seen().health() instanceof ClusterHealth.Clear health
-                ? Optional.of(new ServingCluster(cluster, health))
+                ? Optional.of(new ServingClusterRestore(cluster, health))
                 : Optional.empty();
     }
 
     /// Refuses if a stopped member has data that the quorum lacks: no undo could start it without losing that.
-    Optional<Refusal> lacksData(Refusals refusals) {
+    Optional<Refusal> refuseIfLackingData(Refusals refusals) {
         var copies = new Copies(seen(), health);
         return copies.unique().stream()
                 .findFirst()
@@ -45,14 +45,14 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                         copies.rescueRemedy(host).withCaution("Keep etcd stopped there.")));
     }
 
-    Optional<Refusal> refusal(Refusals refusals) {
+    Optional<Refusal> findRefusal(Refusals refusals) {
         if (!health.quorum().holds()) {
             return Optional.of(refusals.no(
                     "The cluster has a quorum with members that do not answer me, so I could not tell when it has"
                             + " stopped.",
                     Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.")));
         }
-        return leftOut()
+        return membersLeftOut()
                 .filter(health::healthy)
                 .findFirst()
                 .map(member -> refusals.no(
@@ -60,8 +60,8 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                                 + " So I could not stop it.",
                         Remedy.beforeAskingAgain(
                                 "Add its host to `endpoints` or `hosts` in my configuration, and make it reachable.")))
-                .or(() -> cluster.places().stream()
-                        .filter(this::serves)
+                .or(() -> cluster.usableHosts().stream()
+                        .filter(this::servesClients)
                         .flatMap(place -> BlockingFindings.findForRestart(place.address(), seen()).stream())
                         .findFirst()
                         .map(refusals::forCause));
@@ -69,14 +69,14 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
 
     /// Members that are down come first, and the leader last. So nobody is elected meanwhile, and the undo starts
     /// those first that have every write.
-    List<EtcdHost> inOrderOfStopping() {
-        return cluster.places().stream()
-                .sorted(Comparator.comparing(this::serves)
+    List<EtcdHost> hostsInStopOrder() {
+        return cluster.usableHosts().stream()
+                .sorted(Comparator.comparing(this::servesClients)
                         .thenComparing(place -> memberOn(place).map(Member::id).equals(Optional.of(health.leader()))))
                 .toList();
     }
 
-    Step backup(Ask ask) {
+    Step snapshotStep(Ask ask) {
         return new PlanContext(ask, seen(), health).backup();
     }
 
@@ -95,13 +95,14 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
         remarks.add(
                 Remark.Kind.AFTERWARDS,
                 "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the restored cluster.");
-        milder(snapshot).ifPresent(words -> remarks.add(Remark.Kind.MILDER, words));
-        cluster.places().stream()
+        suggestMilderCure(snapshot).ifPresent(words -> remarks.add(Remark.Kind.MILDER, words));
+        cluster.usableHosts().stream()
                 .filter(place -> health.voters().stream().noneMatch(voter -> isOn(voter, place)))
                 .forEach(place -> remarks.add(
                         "WARNING: " + place.address() + " is no voter now, and becomes one of the restored cluster."));
-        leftOut()
-                .filter(member -> Stream.concat(cluster.unreachedAddresses().stream(), cluster.bare().stream())
+        membersLeftOut()
+                .filter(member -> Stream.concat(
+                                cluster.unreachedAddresses().stream(), cluster.hostsWithoutUnit().stream())
                         .noneMatch(member::isAt))
                 .forEach(member -> remarks.add("WARNING: I do not work on " + member.where()
                         + ", so that member is not in the restored cluster. Keep etcd stopped there."));
@@ -109,7 +110,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
     }
 
     /// Suggests a cure that needs no restore. For findings other than deleted keys, the engine does that.
-    private Optional<String> milder(Snapshot snapshot) {
+    private Optional<String> suggestMilderCure(Snapshot snapshot) {
         var loss = KeyLoss.in(seen());
         if (loss.isPresent()) {
             return loss.filter(KeyLoss::isInHistory)
@@ -127,9 +128,9 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
         return Optional.of("I see nothing wrong with the cluster." + reading).filter(_ -> !isNeeded);
     }
 
-    private Stream<Member> leftOut() {
+    private Stream<Member> membersLeftOut() {
         return health.members().stream()
-                .filter(member -> cluster.places().stream().noneMatch(place -> isOn(member, place)));
+                .filter(member -> cluster.usableHosts().stream().noneMatch(place -> isOn(member, place)));
     }
 
     private boolean isOn(Member member, EtcdHost place) {
@@ -137,7 +138,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                 || (!health.healthy(member) && member.isAt(place.address()));
     }
 
-    private boolean serves(EtcdHost place) {
+    private boolean servesClients(EtcdHost place) {
         return memberOn(place).filter(health::healthy).isPresent();
     }
 

@@ -23,20 +23,21 @@ import java.util.function.BiPredicate;
 /// does not count: its member was wiped and restarted under its old id, and has forgotten what it agreed to.
 ///
 /// - `copy`: read from its files, or reported by a member that answers
-record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
+record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
 
-    static Optional<Survivor> on(HostView host, ClusterState seen) {
+    static Optional<SurvivingMember> findOn(HostView host, ClusterState seen) {
         return EtcdHost.of(host)
-                .flatMap(place -> place.wal().map(log -> new Survivor(place, log, Copy.on(host.address(), seen))))
-                .filter(one -> one.end().filter(end -> end.index() == 0).isEmpty());
+                .flatMap(place ->
+                        place.wal().map(log -> new SurvivingMember(place, log, Copy.on(host.address(), seen))))
+                .filter(one -> one.logEnd().filter(end -> end.index() == 0).isEmpty());
     }
 
-    static Optional<Survivor> findAt(Address host, List<Survivor> among) {
+    static Optional<SurvivingMember> findAt(Address host, List<SurvivingMember> among) {
         return among.stream().filter(one -> one.address().equals(host)).findFirst();
     }
 
-    static List<Address> hostsOf(List<Survivor> survivors) {
-        return survivors.stream().map(Survivor::address).toList();
+    static List<Address> hostsOf(List<SurvivingMember> survivors) {
+        return survivors.stream().map(SurvivingMember::address).toList();
     }
 
     Address address() {
@@ -53,7 +54,7 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
     }
 
     /// The end of a stopped member's log.
-    Optional<LogEnd> end() {
+    Optional<LogEnd> logEnd() {
         return copy.flatMap(Copy::end);
     }
 
@@ -62,7 +63,7 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
         return place.observedData().flatMap(HostView.DataDirectory::database);
     }
 
-    Optional<DataExtent> extent() {
+    Optional<DataExtent> dataExtent() {
         return copy.map(Copy::extent);
     }
 
@@ -100,17 +101,18 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
         return !wasRemoved(seen) && !(isLearner(seen) && isDamaged);
     }
 
-    String line() {
-        return place.address() + " (" + log.member() + "): " + where();
+    String describe() {
+        return place.address() + " (" + log.member() + "): " + describePosition();
     }
 
-    private String where() {
-        if (end().isPresent()) {
-            var known = end().get();
-            return extent().map(DataExtent::words).orElse("log index " + known.index()) + ", term " + known.term()
+    private String describePosition() {
+        if (logEnd().isPresent()) {
+            var known = logEnd().get();
+            return dataExtent().map(DataExtent::words).orElse("log index " + known.index()) + ", term " + known.term()
                     + ", known committed " + known.commit() + (known.torn() ? ", its last record is torn" : "");
         }
-        return extent().map(known -> known.words() + ", and it runs")
+        return dataExtent()
+                .map(known -> known.words() + ", and it runs")
                 .orElse(
                         place.unit().running()
                                 ? "its revision cannot be read while etcd runs"
@@ -118,18 +120,18 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
     }
 
     /// How far its data goes, for a sentence that compares two.
-    String holds() {
-        return place.address() + " holds " + amount();
+    String describeHolding() {
+        return place.address() + " holds " + describeAmount();
     }
 
-    String amount() {
-        return extent().map(DataExtent::words).orElse("an unknown amount of data");
+    String describeAmount() {
+        return dataExtent().map(DataExtent::words).orElse("an unknown amount of data");
     }
 
     /// Whether etcd crash-loops or has failed, and its log also cannot be read to its end. Either alone says nothing
     /// about the data: a wrong flag also fails the unit, as does a start that finds no quorum within 90 s.
-    boolean crashes() {
-        return end().isEmpty()
+    boolean isCrashing() {
+        return logEnd().isEmpty()
                 && (place.unit().crashLoops() || place.unit().activeState().equals("failed"));
     }
 
@@ -139,18 +141,19 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
     }
 
     /// Whether this survivor is known to have data that the other lacks.
-    boolean isAheadOf(Survivor other) {
-        return isKnownTo(Copy::isAheadOf, other);
+    boolean isAheadOf(SurvivingMember other) {
+        return compareCopies(Copy::isAheadOf, other);
     }
 
     /// Whether it has writes of another history. A member that joined after the other's last write would be ahead.
-    boolean hasBegunAfter(Survivor other) {
+    boolean hasBegunAfter(SurvivingMember other) {
         return copy.isPresent()
                 && !isEmpty()
                 && !other.isEmpty()
                 && !isAheadOf(other)
-                && times().flatMap(DataTimes::born)
-                        .filter(born -> other.times()
+                && dataTimes()
+                        .flatMap(DataTimes::born)
+                        .filter(born -> other.dataTimes()
                                 .filter(theirs -> born.isAfter(theirs.written())
                                         || (born.equals(theirs.written())
                                                 && theirs.born()
@@ -161,25 +164,25 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
                         .isPresent();
     }
 
-    private Optional<DataTimes> times() {
+    private Optional<DataTimes> dataTimes() {
         return place.observedData().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy());
     }
 
-    boolean lacksCommittedOf(Survivor other) {
-        return isKnownTo(Copy::lacksCommittedOf, other);
+    boolean lacksCommittedOf(SurvivingMember other) {
+        return compareCopies(Copy::lacksCommittedOf, other);
     }
 
-    boolean isOverruledBy(Survivor other) {
-        return other.isKnownTo(Copy::overrules, this);
+    boolean isOverruledBy(SurvivingMember other) {
+        return other.compareCopies(Copy::overrules, this);
     }
 
     /// Whether its cluster id gives way to the other's. The ids decide that even for data that could not be read.
-    boolean isOutdatedBy(Survivor other, Lineage lineage) {
+    boolean isOutdatedBy(SurvivingMember other, Lineage lineage) {
         return copy.orElseGet(() -> Copy.unread(log.cluster(), lineage))
                 .isOutdatedBy(other.copy.orElseGet(() -> Copy.unread(other.log.cluster(), lineage)));
     }
 
-    private boolean isKnownTo(BiPredicate<Copy, Copy> comparison, Survivor other) {
+    private boolean compareCopies(BiPredicate<Copy, Copy> comparison, SurvivingMember other) {
         return copy.isPresent() && other.copy.isPresent() && comparison.test(copy.get(), other.copy.get());
     }
 }

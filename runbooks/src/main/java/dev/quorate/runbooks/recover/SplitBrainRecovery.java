@@ -29,46 +29,46 @@ import java.util.stream.Stream;
 
 /// What a recovery has to consider if the cluster is split. The plan stops sides that serve, and gives up their data
 /// by people's choice, however far it goes.
-record KeptSide(LostCluster cluster, SplitBrain split, SplitBrain.Side side) {
+record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitBrain.Side side) {
 
     /// Returns empty if the cluster is not split, or the host is on no side.
-    static Optional<KeptSide> of(LostCluster cluster, Address host) {
+    static Optional<SplitBrainRecovery> of(ClusterWithoutQuorum cluster, Address host) {
         return SplitBrain.detect(cluster.seen())
-                .flatMap(split -> split.findSideOf(host).map(side -> new KeptSide(cluster, split, side)));
+                .flatMap(split -> split.findSideOf(host).map(side -> new SplitBrainRecovery(cluster, split, side)));
     }
 
     /// A member that answers stands for its side. The plan uses the leader, since a follower may lack the last writes.
-    Survivor source(Survivor named) {
-        return answers(named.place()) ? on(side.source()).orElse(named) : named;
+    SurvivingMember chooseSource(SurvivingMember named) {
+        return isAnswering(named.place()) ? findSurvivor(side.source()).orElse(named) : named;
     }
 
     /// The members of this side that are down. Those that run are compared once they are stopped.
-    List<Survivor> stoppedAllies() {
+    List<SurvivingMember> stoppedMembers() {
         return side.hosts().stream()
-                .flatMap(host -> on(host).stream())
-                .filter(one -> !answers(one.place()))
+                .flatMap(host -> findSurvivor(host).stream())
+                .filter(one -> !isAnswering(one.place()))
                 .toList();
     }
 
-    Optional<Refusal> refusal(Refusals refusals) {
+    Optional<Refusal> findRefusal(Refusals refusals) {
         if (!split.sidesWorthKeeping().contains(side)) {
             var best = split.sidesWorthKeeping().getFirst();
             return Optional.of(refusals.no(
-                    "I see no data to keep on " + side.joinHosts() + ". The sides are " + describeAll() + ".",
+                    "I see no data to keep on " + side.joinHosts() + ". The sides are " + describeSides() + ".",
                     Remedy.ofCommand(new RebuildSource(seen()).recoverCommand(best.source()))));
         }
         return split.sides().stream()
-                .flatMap(one -> unstoppable(one, refusals).or(() -> foreign(one, refusals)).stream())
+                .flatMap(one -> refuseUnstoppable(one, refusals).or(() -> refuseForeignSide(one, refusals)).stream())
                 .findFirst()
-                .or(() -> toBackUp()
+                .or(() -> hostsToBackUp()
                         .flatMap(place ->
                                 new HostGuards(refusals, seen(), place).spaceForCopy(cluster.generation()).stream())
                         .findFirst());
     }
 
-    private Optional<Refusal> unstoppable(SplitBrain.Side one, Refusals refusals) {
+    private Optional<Refusal> refuseUnstoppable(SplitBrain.Side one, Refusals refusals) {
         return one.answers().stream()
-                .filter(view -> on(view.endpoint().address())
+                .filter(view -> findSurvivor(view.endpoint().address())
                         .filter(found -> found.log()
                                 .equals(new HostView.WalIdentity(
                                         view.status().memberId(), view.status().clusterId())))
@@ -83,7 +83,7 @@ record KeptSide(LostCluster cluster, SplitBrain split, SplitBrain.Side side) {
     }
 
     /// A wrong endpoint looks like a side too, and its cluster must not lose a member.
-    private Optional<Refusal> foreign(SplitBrain.Side one, Refusals refusals) {
+    private Optional<Refusal> refuseForeignSide(SplitBrain.Side one, Refusals refusals) {
         var voters = one.members().stream().filter(Member::voter).toList();
         var unseen = voters.stream()
                 .filter(member -> seen().answeringAs(member.id()).isEmpty()
@@ -101,20 +101,20 @@ record KeptSide(LostCluster cluster, SplitBrain split, SplitBrain.Side side) {
 
     /// Stops all hosts, and backs up the other sides. Those go first, each leader after its followers, and `chosen`
     /// last. So it has every write that its side has acknowledged. `disabled` must not start at a boot.
-    List<Step> stopping(Ask ask, Survivor chosen, List<EtcdHost> disabled) {
+    List<Step> stopSteps(Ask ask, SurvivingMember chosen, List<EtcdHost> disabled) {
         var at = chosen.address();
         var steps = new ArrayList<Step>();
-        cluster.places().stream()
+        cluster.usableHosts().stream()
                 .sorted(Comparator.comparing((EtcdHost place) -> place.address().equals(at))
-                        .thenComparing(this::answers)
+                        .thenComparing(this::isAnswering)
                         .thenComparing(place -> side.hosts().contains(place.address()))
-                        .thenComparing(this::leads))
+                        .thenComparing(this::isLeader))
                 .forEach(place -> {
                     if (disabled.contains(place)) {
                         steps.add(HostSteps.disable(place, Risk.DISASTER));
                     }
                     steps.add(
-                            answers(place)
+                            isAnswering(place)
                                     ? HostSteps.fence(place, Risk.DISASTER, new Check.Anything())
                                     : HostSteps.hold(place, Risk.DISASTER, new Check.Anything()));
                 });
@@ -126,13 +126,15 @@ record KeptSide(LostCluster cluster, SplitBrain split, SplitBrain.Side side) {
                         split.sides().stream().map(SplitBrain.Side::hosts).toList(),
                         seen().lineage().current()),
                 120));
-        toBackUp().forEach(place -> steps.add(HostSteps.copy(place, Stamp.suffix(seen()) + "-copy", Risk.DISASTER)));
+        hostsToBackUp()
+                .forEach(place -> steps.add(HostSteps.copy(place, Stamp.suffix(seen()) + "-copy", Risk.DISASTER)));
         return steps;
     }
 
     List<String> remarks() {
-        var remarks = new ArrayList<>(List.of("The sides are " + describeAll() + "."));
-        others().filter(other -> other.copy()
+        var remarks = new ArrayList<>(List.of("The sides are " + describeSides() + "."));
+        otherSides()
+                .filter(other -> other.copy()
                                 .flatMap(theirs -> side.copy().filter(theirs::isAheadOf))
                                 .isPresent()
                         && !other.isEmpty())
@@ -142,31 +144,35 @@ record KeptSide(LostCluster cluster, SplitBrain split, SplitBrain.Side side) {
         return remarks;
     }
 
-    private String describeAll() {
+    private String describeSides() {
         return split.sides().stream().map(one -> one.describe(seen())).collect(Collectors.joining("; "));
     }
 
-    private Stream<SplitBrain.Side> others() {
+    private Stream<SplitBrain.Side> otherSides() {
         return split.sides().stream().filter(other -> !other.equals(side));
     }
 
-    private Stream<EtcdHost> toBackUp() {
-        return others().flatMap(other -> on(other.source()).stream()).map(Survivor::place);
+    private Stream<EtcdHost> hostsToBackUp() {
+        return otherSides()
+                .flatMap(other -> findSurvivor(other.source()).stream())
+                .map(SurvivingMember::place);
     }
 
-    private Optional<Survivor> on(Address host) {
-        return Survivor.findAt(host, cluster.holders());
+    private Optional<SurvivingMember> findSurvivor(Address host) {
+        return SurvivingMember.findAt(host, cluster.hostsWithLog());
     }
 
-    private boolean answers(EtcdHost place) {
-        return status(place).isPresent();
+    private boolean isAnswering(EtcdHost place) {
+        return findStatus(place).isPresent();
     }
 
-    private boolean leads(EtcdHost place) {
-        return status(place).filter(own -> own.memberId().equals(own.leader())).isPresent();
+    private boolean isLeader(EtcdHost place) {
+        return findStatus(place)
+                .filter(own -> own.memberId().equals(own.leader()))
+                .isPresent();
     }
 
-    private Optional<EndpointView.Status> status(EtcdHost place) {
+    private Optional<EndpointView.Status> findStatus(EtcdHost place) {
         return seen().answered().stream()
                 .filter(view -> view.endpoint().address().equals(place.address()))
                 .map(EndpointView.Answered::status)

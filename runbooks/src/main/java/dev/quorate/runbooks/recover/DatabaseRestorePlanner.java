@@ -31,41 +31,42 @@ import java.util.stream.Stream;
 /// The recovery from a removed member, or from a learner whose log is damaged. etcd does not start alone from either,
 /// so its database is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped,
 /// for `add member`.
-record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
+record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals, SurvivingMember chosen) {
     /// `stopping`: the steps with which any recovery stops all members and compares their data.
     Planned plan(List<Step> stopping) {
-        var anew = new NewCluster(
+        var anew = new NewClusterSteps(
                 ask,
                 cluster,
                 List.of(chosen.place()),
                 source(),
                 Optional.of(chosen.log().cluster()));
-        return unread().or(this::memberKeepsMore)
+        return refuseIfUnreadable()
+                .or(this::refuseIfVoterKeepsMore)
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> anew.plan(refusals, genesis -> plan(stopping, anew, genesis)));
     }
 
-    private Optional<Refusal> unread() {
+    private Optional<Refusal> refuseIfUnreadable() {
         var unit = chosen.unit();
         return revision() > 0
                 ? Optional.empty()
                 : Optional.of(refusals.no(
-                        role() + ", so only its database can be used, and I cannot read that.",
+                        describeRole() + ", so only its database can be used, and I cannot read that.",
                         unit.running()
                                 ? Remedy.beforeAskingAgain("Run `" + unit.stopCommand() + "` on " + at() + ".")
                                 : Remedy.diagnose(at()).withCaution("Delete nothing.")));
     }
 
     /// A member that starts alone applies its whole log.
-    private Optional<Refusal> memberKeepsMore() {
-        return UnappliedLog.of(chosen)
+    private Optional<Refusal> refuseIfVoterKeepsMore() {
+        return UnappliedLogEntries.of(chosen)
                 .filter(log -> !log.isEmpty())
                 .flatMap(log -> cluster.survivors().stream()
-                        .filter(one -> one.canStartAlone(cluster.seen()) && !one.crashes())
-                        .filter(one -> one.extent().isPresent() && !chosen.isAheadOf(one))
+                        .filter(one -> one.canStartAlone(cluster.seen()) && !one.isCrashing())
+                        .filter(one -> one.dataExtent().isPresent() && !chosen.isAheadOf(one))
                         .findFirst()
                         .map(voter -> refusals.no(
-                                role() + ", so only its database can be used. That lacks " + log.words()
+                                describeRole() + ", so only its database can be used. That lacks " + log.describe()
                                         + ". The member on " + voter.address()
                                         + " has them, and would keep them.",
                                 Remedy.ofCommand(
@@ -73,9 +74,9 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
     }
 
     /// The alarms of a member that answers are not read, so the plan always clears them.
-    private NewCluster.Source source() {
+    private NewClusterSteps.RestoreSource source() {
         var facts = chosen.place().facts();
-        return new NewCluster.Source(
+        return new NewClusterSteps.RestoreSource(
                 "database",
                 Action.RestoreData.databaseAside(cluster.fileSuffix()),
                 facts.data()
@@ -88,15 +89,16 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                 true);
     }
 
-    private Plan plan(List<Step> stopping, NewCluster anew, Genesis genesis) {
-        var all = Stream.concat(Stream.of(chosen.place()), others().stream()).toList();
+    private Plan plan(List<Step> stopping, NewClusterSteps anew, Genesis genesis) {
+        var all =
+                Stream.concat(Stream.of(chosen.place()), otherHosts().stream()).toList();
         var steps = new ArrayList<Step>();
-        stopping.forEach(step -> steps.addAll(disablingEach(step)));
+        stopping.forEach(step -> steps.addAll(withDisableStep(step)));
         // The chosen data goes last, so that it comes back first.
         all.reversed().forEach(place -> steps.add(HostSteps.setAside(place, cluster.fileSuffix(), Risk.DISASTER)));
-        steps.addAll(anew.start(genesis));
-        others().forEach(place -> MemberRemoval.release(place).ifPresent(steps::add));
-        steps.addAll(anew.verify(genesis));
+        steps.addAll(anew.restoreAndStart(genesis));
+        otherHosts().forEach(place -> MemberRemoval.release(place).ifPresent(steps::add));
+        steps.addAll(anew.verifySteps(genesis));
         return new Plan(
                 "recover cluster " + ask.cluster() + " from " + at(),
                 ask,
@@ -104,7 +106,7 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                 anew.version().toString(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
-                cluster.arithmetic(),
+                cluster.votingSeats(),
                 all.stream().map(EtcdHost::focus).toList(),
                 remarks(anew, genesis),
                 steps);
@@ -112,11 +114,11 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
 
     /// A lone start disables only some hosts. Here each is disabled before it is masked, because all get an empty data
     /// directory, on which a boot could bootstrap an empty cluster.
-    private List<Step> disablingEach(Step step) {
-        if (cluster.places().stream().anyMatch(place -> step.equals(HostSteps.disable(place, Risk.DISASTER)))) {
+    private List<Step> withDisableStep(Step step) {
+        if (cluster.usableHosts().stream().anyMatch(place -> step.equals(HostSteps.disable(place, Risk.DISASTER)))) {
             return List.of();
         }
-        return cluster.places().stream()
+        return cluster.usableHosts().stream()
                 .filter(place -> step.effects().stops()
                         && step.effects().host().equals(Optional.of(place.address()))
                         && place.unit().startsAtBoot())
@@ -125,14 +127,14 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                 .orElse(List.of(step));
     }
 
-    private Remarks remarks(NewCluster anew, Genesis genesis) {
+    private Remarks remarks(NewClusterSteps anew, Genesis genesis) {
         var remarks = new Remarks.Builder();
-        remarks.addAll(loss());
-        remarks.add(role() + ", which etcd cannot start alone. I restore its database as a new cluster of"
+        remarks.addAll(describeLoss());
+        remarks.add(describeRole() + ", which etcd cannot start alone. I restore its database as a new cluster of"
                 + " one. Data of the v2 API is not restored.");
-        remarks.add(cluster.describeSurvivors(Survivor::line));
-        remarks.addAll(cluster.furtherThan(List.of(chosen)));
-        StaleMajority.by(ask, cluster).map(StaleMajority::remark).ifPresent(remarks::add);
+        remarks.add(cluster.describeSurvivors(SurvivingMember::describe));
+        remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
+        StaleMajority.find(ask, cluster).map(StaleMajority::warning).ifPresent(remarks::add);
         remarks.addAll(anew.remarks(genesis));
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         cluster.unreachedAddresses()
@@ -141,17 +143,18 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                         + " plan discards the writes that only it"
                         + " has. It must never start with its old"
                         + " data again."));
-        cluster.bare().forEach(address -> remarks.add(address + " has no etcd unit. I could not compare its data."));
+        cluster.hostsWithoutUnit()
+                .forEach(address -> remarks.add(address + " has no etcd unit. I could not compare its data."));
         remarks.addAll(anew.bootWarnings());
         remarks.add(
                 Remark.Kind.AFTERWARDS,
                 "Restart every client that has a watch cache, such as kube-apiserver. " + at()
                         + " is the only member."
-                        + (others().isEmpty()
+                        + (otherHosts().isEmpty()
                                 ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
                                 : " To bring the others back, ask "
                                         + BotCommand.add(
-                                                others().stream()
+                                                otherHosts().stream()
                                                         .map(EtcdHost::address)
                                                         .toList(),
                                                 cluster.seen())
@@ -161,10 +164,10 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
         return remarks.build();
     }
 
-    private Remarks loss() {
+    private Remarks describeLoss() {
         var loss = "Writes that never reached " + at() + " will be lost. ";
         var kept = loss + "Its database is kept, with revision " + revision() + " at least.";
-        return UnappliedLog.of(chosen)
+        return UnappliedLogEntries.of(chosen)
                 .map(log -> log.isEmpty()
                         ? new Remarks(List.of(Remark.aboutHost(
                                 at().value(),
@@ -172,7 +175,7 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                                 loss + "All writes on " + at() + " are kept, up to revision " + revision() + ".")))
                         : Remarks.ofTexts(List.of(
                                 kept,
-                                "WARNING: The database on " + at() + " is behind its log. It lacks " + log.words()
+                                "WARNING: The database on " + at() + " is behind its log. It lacks " + log.describe()
                                         + ", which will be lost too. The log is moved aside, not deleted.")))
                 .orElseGet(() -> Remarks.ofTexts(List.of(
                         kept + " Writes that are only in its log will be lost too. I cannot count them, because "
@@ -180,10 +183,10 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
     }
 
     private long revision() {
-        return chosen.extent().map(DataExtent::revision).orElse(0L);
+        return chosen.dataExtent().map(DataExtent::revision).orElse(0L);
     }
 
-    private List<EtcdHost> others() {
+    private List<EtcdHost> otherHosts() {
         return cluster.hostsBesides(chosen);
     }
 
@@ -191,7 +194,7 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
         return chosen.address();
     }
 
-    private String role() {
+    private String describeRole() {
         return at()
                 + (chosen.wasRemoved(cluster.seen()) ? " has a removed member" : " has a learner with a damaged log");
     }

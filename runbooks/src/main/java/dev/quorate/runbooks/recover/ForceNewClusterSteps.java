@@ -27,11 +27,11 @@ import java.util.List;
 /// From then on clients may have written, and the rollback only takes force-new-cluster away.
 ///
 /// - `forced`: the override with force-new-cluster
-record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides forced) {
+record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMember chosen, Overrides forced) {
     /// Whether only a new snapshot makes sure that joiners get all data. It costs a restart of the lone member, and
     /// most joiners then wait 7 s for the answer to their first request, which the snapshot has swallowed. etcd 2
     /// starts from a backup. A container is restarted anyway, because it keeps its flags.
-    static boolean needsSnapshot(LostCluster cluster, Survivor chosen) {
+    static boolean needsSnapshot(ClusterWithoutQuorum cluster, SurvivingMember chosen) {
         var isReproducible = chosen.database().filter(DatabaseEnd::reproducible).isPresent();
         return cluster.generation() == Generation.V3
                 && (!isReproducible
@@ -41,31 +41,31 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
 
     /// If so, the step that commits the log verifies again that no snapshot is needed.
     boolean reliesOnItsLog() {
-        return !isOld() && !needsSnapshot(cluster, chosen);
+        return !isEtcd2() && !needsSnapshot(cluster, chosen);
     }
 
-    Step copy() {
+    Step copyStep() {
         return HostSteps.copy(place(), copySuffix(), Risk.DISASTER);
     }
 
     /// In the old cluster these entries might not be committed, so the undo restores the copy.
-    Step commitLog() {
+    Step commitLogStep() {
         var isLearner = chosen.isLearner(cluster.seen());
         Check committed = reliesOnItsLog() ? new RecoveryCheck.Reproducible(at()) : new DataCheck.LogCommitted(at());
         return new Step(
                 "Mark the whole log on " + at() + " as committed" + (isLearner ? ", and promote it there" : ""),
                 Risk.DISASTER,
                 at().value(),
-                copied(),
+                copyExistsCheck(),
                 new Action.CommitLog(at(), place().data()),
                 isLearner ? new RecoveryCheck.SelfPromoted(member(), at()) : committed,
-                putCopyBack("restore the backup on " + at()),
+                undoRestoringCopy("restore the backup on " + at()),
                 120);
     }
 
-    List<Step> start() {
+    List<Step> startSteps() {
         var url = cluster.peerUrl(place());
-        var steps = new ArrayList<>(HostSteps.override(place(), forced, copied(), Risk.DISASTER));
+        var steps = new ArrayList<>(HostSteps.override(place(), forced, copyExistsCheck(), Risk.DISASTER));
         steps.add(new Step(
                 "Start " + unit() + " on " + at() + " as a cluster of one",
                 Risk.DISASTER,
@@ -73,7 +73,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 new ClusterCheck.NoneAnswers(),
                 new Action.StartAlone(at(), unit(), url),
                 new RecoveryCheck.MayServe(member(), at()),
-                putCopyBack("stop etcd on " + at() + " and restore its backup, unless etcd came up"),
+                undoRestoringCopy("stop etcd on " + at() + " and restore its backup, unless etcd came up"),
                 120));
         steps.add(new Step(
                 "Verify that " + at() + " is the only member",
@@ -81,21 +81,21 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 at().value(),
                 new Check.Anything(),
                 new Action.Look(),
-                alone(),
-                keepData(),
+                standsAloneCheck(),
+                undoKeepingData(),
                 120));
-        if (!isOld()) {
+        if (!isEtcd2()) {
             // Also where none was read: an alarm may still be in the log, and a member that answers does not tell it.
-            steps.add(new StoredAlarms(ask, List.of(chosen)).clear());
+            steps.add(new StoredAlarms(ask, List.of(chosen)).disarmStep());
             steps.add(VerifySteps.that(
                     ask, "Wait until " + at() + " takes writes", new DataCheck.WritesAlone(member()), 600));
         }
-        steps.addAll(withoutOverride());
+        steps.addAll(removeOverrideSteps());
         steps.add(new Step(
                 "Set the peer URL of " + at() + " to " + url,
                 Risk.CHANGING,
                 member().hex(),
-                alone(),
+                standsAloneCheck(),
                 new Action.UpdatePeerUrl(member(), url),
                 new ClusterCheck.PeerUrlIs(member(), url),
                 new Undo.NotNeeded(),
@@ -104,21 +104,21 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
         return steps;
     }
 
-    private List<Step> withoutOverride() {
+    private List<Step> removeOverrideSteps() {
         var pod = place().unit().isPod();
         var steps = new ArrayList<>(
                 pod
-                        ? PodSteps.restart(place(), forced, cluster.peerUrl(place()), alone(), Risk.DISASTER)
-                        : HostSteps.asBefore(place(), forced, alone(), Risk.CHANGING));
+                        ? PodSteps.restart(place(), forced, cluster.peerUrl(place()), standsAloneCheck(), Risk.DISASTER)
+                        : HostSteps.asBefore(place(), forced, standsAloneCheck(), Risk.CHANGING));
         steps.add(steps.removeLast().sealing("the backup lacks the writes made since " + at() + " started alone"));
         if (needsSnapshot(cluster, chosen) && !pod) {
-            steps.addAll(HostSteps.restartWithCurrentSettings(place(), alone()));
+            steps.addAll(HostSteps.restartWithCurrentSettings(place(), standsAloneCheck()));
         }
         return steps;
     }
 
     /// The lone member may panic. It must then not go on with force-new-cluster set.
-    private Undo putCopyBack(String words) {
+    private Undo undoRestoringCopy(String words) {
         return new Undo.By(
                 words,
                 List.of(
@@ -128,7 +128,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 new HostCheck.NothingAside(at(), place().data(), copySuffix()));
     }
 
-    private Undo keepData() {
+    private Undo undoKeepingData() {
         var actions = new ArrayList<Action>();
         actions.add(new Action.Fence(at(), unit()));
         actions.add(new Action.RemoveDropIn(at(), unit(), forced.path()));
@@ -140,11 +140,11 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 new RecoveryCheck.StartedWith(HostCheck.Computed.asIs(at(), place().unit())));
     }
 
-    private Check alone() {
+    private Check standsAloneCheck() {
         return new ClusterCheck.StandsAlone(member());
     }
 
-    private Check copied() {
+    private Check copyExistsCheck() {
         return new HostCheck.DataEntry(at(), place().data(), "member." + copySuffix() + ".sha256");
     }
 
@@ -153,7 +153,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
         return cluster.fileSuffix() + "-copy";
     }
 
-    private boolean isOld() {
+    private boolean isEtcd2() {
         return cluster.generation() == Generation.V2;
     }
 

@@ -15,32 +15,37 @@ import java.util.stream.Stream;
 /// lower one keeps its cache and misses all changes, without an error.
 ///
 /// - `etcd`: stands in for a restore tool that does not tell its version
-record RevisionJump(LostCluster cluster, List<EtcdHost> founders, NewCluster.Source source, Version etcd) {
+record RevisionBump(
+        ClusterWithoutQuorum cluster, List<EtcdHost> founders, NewClusterSteps.RestoreSource source, Version etcd) {
     /// For writes that nobody saw, for each week since the source was written: 1,650 a second.
     private static final long WEEKLY_MARGIN = 1_000_000_000;
 
     /// Zero unless the tools on all hosts can do it, because the restored members must be equal.
-    long by() {
+    long amount() {
         var weeks =
                 Math.max(0, Duration.between(source.at(), cluster.seen().at()).toDays() / 7);
-        return unable().isPresent() ? 0 : highest() - source.revision() + (weeks + 1) * WEEKLY_MARGIN;
+        return findHostWithOldTool().isPresent()
+                ? 0
+                : highestRevision() - source.revision() + (weeks + 1) * WEEKLY_MARGIN;
     }
 
     List<String> remarks() {
-        return unable().map(place -> List.of(goesBack(), because(place)))
-                .orElseGet(() -> List.of("Revisions jump ahead to " + (source.revision() + by())
-                        + ", so that no watcher sees a revision twice. The highest that I have seen is " + highest()
+        return findHostWithOldTool()
+                .map(place -> List.of(warnOfLowerRevisions(), explainNoBump(place)))
+                .orElseGet(() -> List.of("Revisions jump ahead to " + (source.revision() + amount())
+                        + ", so that no watcher sees a revision twice. The highest that I have seen is "
+                        + highestRevision()
                         + "."));
     }
 
-    private String goesBack() {
+    private String warnOfLowerRevisions() {
         return "WARNING: revisions go back to " + source.revision()
-                + (highest() > source.revision() ? ", from " + highest() + " or more" : "")
+                + (highestRevision() > source.revision() ? ", from " + highestRevision() + " or more" : "")
                 + ". Afterwards restart every client that watches or caches keys (each kube-apiserver, Patroni,"
                 + " Calico, CoreDNS). Otherwise it serves stale data without an error.";
     }
 
-    private String because(EtcdHost place) {
+    private String explainNoBump(EtcdHost place) {
         var facts = place.facts();
         var row = VersionEffect.RESTORE_KEEPS_REVISIONS;
         return facts.restorerVersion()
@@ -50,17 +55,17 @@ record RevisionJump(LostCluster cluster, List<EtcdHost> founders, NewCluster.Sou
     }
 
     /// The tool's own version decides; it may be older or newer than etcd.
-    private Optional<EtcdHost> unable() {
+    private Optional<EtcdHost> findHostWithOldTool() {
         return founders.stream()
                 .filter(place -> !place.facts().restorerVersion().orElse(etcd).bumpsRevisions())
                 .findFirst();
     }
 
-    private long highest() {
+    private long highestRevision() {
         var seen = cluster.seen();
         return Stream.of(
                         Stream.of(source.revision(), seen.lineage().reached()),
-                        ServingCluster.of(cluster).stream()
+                        ServingClusterRestore.of(cluster).stream()
                                 .map(now -> now.health().revision()),
                         seen.catalog().all().stream().map(Snapshot::revision),
                         seen.aside().stream().map(AsideCopy::revision),

@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 /// - `applied`: the index that the database has reached
 /// - `committed`: how many committed entries follow, up to the last one that may write keys
 /// - `uncommitted`: how many entries follow those that are marked as committed. They may have been acknowledged
-record UnappliedLog(long applied, long committed, long uncommitted) {
+record UnappliedLogEntries(long applied, long committed, long uncommitted) {
     /// Returns nothing while etcd runs, and for a log that cannot be read.
-    static Optional<UnappliedLog> of(Survivor one) {
-        return one.end()
+    static Optional<UnappliedLogEntries> of(SurvivingMember one) {
+        return one.logEnd()
                 .flatMap(end -> one.database().map(database -> {
                     // The database's index may stand still while no key changes, so the last write decides where it is
                     // known.
                     var lastWrite = database.lastWrite().map(LogEntry::index).orElse(end.commit());
-                    return new UnappliedLog(
+                    return new UnappliedLogEntries(
                             database.index(),
                             Math.max(0, lastWrite - database.index()),
                             Math.max(0, end.index() - Math.max(end.commit(), database.index())));
@@ -31,14 +31,16 @@ record UnappliedLog(long applied, long committed, long uncommitted) {
     }
 
     /// For people: `up to 3 committed writes and 1 possibly acknowledged write after log index 310`.
-    String words() {
+    String describe() {
         return "up to "
-                + Stream.concat(counted(committed, "committed"), counted(uncommitted, "possibly acknowledged"))
+                + Stream.concat(
+                                describeWrites(committed, "committed"),
+                                describeWrites(uncommitted, "possibly acknowledged"))
                         .collect(Collectors.joining(" and "))
                 + " after log index " + applied;
     }
 
-    private static Stream<String> counted(long count, String kind) {
+    private static Stream<String> describeWrites(long count, String kind) {
         return count == 0 ? Stream.empty() : Stream.of(Amounts.count(count, kind + " write"));
     }
 }

@@ -37,33 +37,38 @@ import java.util.stream.Collectors;
 ///
 /// - `places`: the founders
 /// - `replaced`: the id of the data that is set aside, if the observation shows it
-record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source source, Optional<ClusterId> replaced) {
+record NewClusterSteps(
+        Ask ask,
+        ClusterWithoutQuorum cluster,
+        List<EtcdHost> places,
+        RestoreSource source,
+        Optional<ClusterId> replaced) {
     /// What is restored.
     ///
     /// - `kind`: what people call it
     /// - `file`: its path in the data directory
     /// - `at`: when it was last written
     /// - `admitsBot`: false if its users may turn the bot away. No step after the first start may then need a login
-    record Source(
+    record RestoreSource(
             String kind, String file, Instant at, long revision, long bytes, boolean mayHaveAlarms, boolean admitsBot) {
-        String entry() {
+        String topLevelEntry() {
             return file.split("/", 2)[0];
         }
     }
 
     /// Makes the plan with the ids that etcd will compute, or refuses if a founder cannot restore.
     Planned plan(Refusals refusals, Function<Genesis, Planned> plan) {
-        var planned = refusal(refusals)
+        var planned = findRefusal(refusals)
                 .<Planned>map(refusal -> refusal)
-                .or(() -> Genesis.of(token(), founders()).map(plan))
+                .or(() -> Genesis.of(clusterToken(), founders()).map(plan))
                 .orElseGet(() -> refusals.no(
                         "Two hosts have the same peer URL or would get the same name.",
                         Remedy.beforeAskingAgain("Correct their settings.")));
         return HostGuards.withVersion(version(), places, refusals, cluster.seen(), planned);
     }
 
-    private Optional<Refusal> refusal(Refusals refusals) {
-        var unowned = cluster.bare().stream()
+    private Optional<Refusal> findRefusal(Refusals refusals) {
+        var unowned = cluster.hostsWithoutUnit().stream()
                 .filter(host -> cluster.seen().answered().stream()
                         .anyMatch(view -> view.endpoint().address().equals(host)))
                 .findFirst();
@@ -73,14 +78,14 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
                     Remedy.beforeAskingAgain("Run it from a unit, or end that process.")));
         }
         return places.stream()
-                .flatMap(place -> withoutTool(refusals, place)
+                .flatMap(place -> refuseWithoutTool(refusals, place)
                         .or(() -> new HostGuards(refusals, cluster.seen(), place).space(source.bytes()))
                         .stream())
                 .findFirst();
     }
 
     /// Checked up front: a missing tool found after the fences would lengthen the outage.
-    private Optional<Refusal> withoutTool(Refusals refusals, EtcdHost place) {
+    private Optional<Refusal> refuseWithoutTool(Refusals refusals, EtcdHost place) {
         return place.facts().restorer().isPresent()
                 ? Optional.empty()
                 : Optional.of(refusals.no(
@@ -91,19 +96,20 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
     }
 
     /// Restores and starts all founders, which must be fenced, have no data, and have the source.
-    List<Step> start(Genesis genesis) {
+    List<Step> restoreAndStart(Genesis genesis) {
         var steps = new ArrayList<Step>();
-        places.forEach(place -> steps.add(restore(place, log(place, genesis))));
-        places.forEach(place -> steps.add(HostSteps.unmaskUnchanged(place, holds(place, genesis), Risk.DISASTER)));
-        steps.addAll(starts(genesis));
+        places.forEach(place -> steps.add(restoreStep(place, walIdentity(place, genesis))));
+        places.forEach(
+                place -> steps.add(HostSteps.unmaskUnchanged(place, holdsLogCheck(place, genesis), Risk.DISASTER)));
+        steps.addAll(startSteps(genesis));
         return steps;
     }
 
-    List<Step> verify(Genesis genesis) {
+    List<Step> verifySteps(Genesis genesis) {
         if (!source.admitsBot()) {
-            return List.of(VerifySteps.that(ask, "Verify that all members answer", answering(places.size()), 120));
+            return List.of(VerifySteps.that(ask, "Verify that all members answer", answersCheck(places.size()), 120));
         }
-        var steps = new ArrayList<>(proofs());
+        var steps = new ArrayList<>(verifyDataSteps());
         places.forEach(
                 place -> steps.add(HostSteps.verifyNextStart(place, cluster.peerUrl(place), genesis.clusterId())));
         return steps;
@@ -117,13 +123,13 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
             remarks.add("The cluster will run etcd " + VersionStep.line(version())
                     + ", which is installed. You cannot go back to an older etcd afterwards.");
         }
-        remarks.addAll(jump().remarks());
+        remarks.addAll(revisionJump().remarks());
         return remarks;
     }
 
     /// Names the hosts that would start etcd on an empty data directory if they booted during the run.
     List<String> bootWarnings() {
-        return cluster.places().stream()
+        return cluster.usableHosts().stream()
                 .filter(place -> !canBeEnabled(place))
                 .map(place -> "WARNING: " + place.unit().name() + " on " + place.address() + " is "
                         + place.unit().enablement()
@@ -131,9 +137,10 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
                 .toList();
     }
 
-    /// The source brings its alarms along. A database that is at its quota keeps NOSPACE, and is restored all the same.
-    private List<Step> proofs() {
-        var revision = source.revision() + bump();
+    /// The source brings its alarms along. A database that is at its quota keeps NOSPACE, and is restored all the
+    /// same.
+    private List<Step> verifyDataSteps() {
+        var revision = source.revision() + revisionBump();
         return !source.mayHaveAlarms()
                 ? List.of(VerifySteps.allHealthy(ask, places.size(), revision, 120))
                 : List.of(
@@ -142,29 +149,29 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
                                 "Verify that all members answer",
                                 new ClusterCheck.HealthyVoters(places.size()),
                                 120),
-                        StoredAlarms.clear(ask, StoredAlarms.quota(places)),
+                        StoredAlarms.disarmStep(ask, StoredAlarms.smallestQuota(places)),
                         VerifySteps.allBack(ask, places.size()),
                         VerifySteps.that(ask, "Verify the revision", new RecoveryCheck.Reached(revision), 30));
     }
 
-    private Step restore(EtcdHost place, HostView.WalIdentity log) {
+    private Step restoreStep(EtcdHost place, HostView.WalIdentity log) {
         var at = place.address();
         return new Step(
                 "Restore the " + source.kind() + " on " + at,
                 Risk.DISASTER,
                 at.value(),
-                new HostCheck.DataEntry(at, place.data(), source.entry()),
+                new HostCheck.DataEntry(at, place.data(), source.topLevelEntry()),
                 new Action.RestoreData(
                         at,
                         place.data(),
                         source.file(),
                         place.facts().restorer().orElseThrow(),
-                        owner(place),
-                        name(place),
+                        dataOwner(place),
+                        memberName(place),
                         initialCluster(),
-                        token(),
+                        clusterToken(),
                         cluster.peerUrl(place),
-                        bump()),
+                        revisionBump()),
                 new HostCheck.HoldsLog(at, place.data(), log),
                 new Undo.By(
                         "move the restored data on " + at + " aside",
@@ -176,7 +183,7 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
     /// kubespray runs etcd as root in a directory of the user `etcd`. Given to that user, the data would get
     /// files of root's at the first start, and no later plan could copy it. A wrapper may drop privileges, so
     /// it does not count.
-    private static String owner(EtcdHost place) {
+    private static String dataOwner(EtcdHost place) {
         var unit = place.unit();
         var isRoot = unit.user().isEmpty() || unit.user().equals("root");
         return isRoot
@@ -186,23 +193,23 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
                 : place.owner();
     }
 
-    private Check holds(EtcdHost place, Genesis genesis) {
-        return new HostCheck.HoldsLog(place.address(), place.data(), log(place, genesis));
+    private Check holdsLogCheck(EtcdHost place, Genesis genesis) {
+        return new HostCheck.HoldsLog(place.address(), place.data(), walIdentity(place, genesis));
     }
 
     /// Nothing is undone once a majority answers, because it serves clients and their writes exist nowhere else.
-    private List<Step> starts(Genesis genesis) {
+    private List<Step> startSteps(Genesis genesis) {
         var majority = places.size() / 2 + 1;
         var steps = new ArrayList<Step>();
-        places.subList(0, majority).forEach(place -> steps.addAll(bringUp(place, genesis)));
-        steps.add(VerifySteps.that(ask, "Verify that a majority answers", answering(majority), 120)
+        places.subList(0, majority).forEach(place -> steps.addAll(enableAndStart(place, genesis)));
+        steps.add(VerifySteps.that(ask, "Verify that a majority answers", answersCheck(majority), 120)
                 .sealing("clients write to the restored cluster from here on"));
         places.subList(majority, places.size())
-                .forEach(place -> bringUp(place, genesis).forEach(step -> steps.add(step.forGood())));
+                .forEach(place -> enableAndStart(place, genesis).forEach(step -> steps.add(step.forGood())));
         return steps;
     }
 
-    private Check answering(int count) {
+    private Check answersCheck(int count) {
         return source.admitsBot()
                 ? new ClusterCheck.HealthyVoters(count)
                 : new RecoveryCheck.ServesOrDenies(
@@ -210,23 +217,23 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
     }
 
     /// Enables before it starts, so that a started member is back after a reboot, and kubelet finds the manifest.
-    private List<Step> bringUp(EtcdHost place, Genesis genesis) {
+    private List<Step> enableAndStart(EtcdHost place, Genesis genesis) {
         return canBeEnabled(place)
-                ? List.of(enable(place, genesis), start(place, genesis))
-                : List.of(start(place, genesis));
+                ? List.of(enableStep(place, genesis), startStep(place, genesis))
+                : List.of(startStep(place, genesis));
     }
 
     private static boolean canBeEnabled(EtcdHost place) {
         return place.unit().startsAtBoot() || place.unit().enablement().equals("disabled");
     }
 
-    private Step enable(EtcdHost place, Genesis genesis) {
+    private Step enableStep(EtcdHost place, Genesis genesis) {
         var usual = HostSteps.enable(place);
         return new Step(
                 usual.title(),
                 Risk.DISASTER,
                 usual.target(),
-                holds(place, genesis),
+                holdsLogCheck(place, genesis),
                 usual.action(),
                 usual.after(),
                 usual.undo(),
@@ -234,14 +241,14 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
     }
 
     /// The undo disables before it masks: a mask hides whether a boot starts the unit.
-    private Step start(EtcdHost place, Genesis genesis) {
+    private Step startStep(EtcdHost place, Genesis genesis) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
                 "Start " + unit + " on " + at,
                 Risk.DISASTER,
                 at.value(),
-                holds(place, genesis),
+                holdsLogCheck(place, genesis),
                 new Action.Start(at, unit, cluster.peerUrl(place)),
                 new HostCheck.Runs(at, unit),
                 canBeEnabled(place)
@@ -256,26 +263,26 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
                 60);
     }
 
-    private HostView.WalIdentity log(EtcdHost place, Genesis genesis) {
+    private HostView.WalIdentity walIdentity(EtcdHost place, Genesis genesis) {
         MemberId member =
-                Optional.ofNullable(genesis.memberIds().get(name(place))).orElseThrow();
+                Optional.ofNullable(genesis.memberIds().get(memberName(place))).orElseThrow();
         return new HostView.WalIdentity(member, genesis.clusterId());
     }
 
     private List<Genesis.Founder> founders() {
         return places.stream()
-                .map(place -> new Genesis.Founder(name(place), List.of(cluster.peerUrl(place))))
+                .map(place -> new Genesis.Founder(memberName(place), List.of(cluster.peerUrl(place))))
                 .toList();
     }
 
     private String initialCluster() {
         return places.stream()
-                .map(place -> name(place) + "=" + cluster.peerUrl(place))
+                .map(place -> memberName(place) + "=" + cluster.peerUrl(place))
                 .collect(Collectors.joining(","));
     }
 
     /// Uses the address, which is unique whatever the settings say. Each member publishes its own name when it starts.
-    private static String name(EtcdHost place) {
+    private static String memberName(EtcdHost place) {
         return place.address().value();
     }
 
@@ -283,16 +290,16 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
         return places.stream().map(EtcdHost::version).min(Version::compareTo).orElse(new Version(3, 4, 0));
     }
 
-    private RevisionJump jump() {
-        return new RevisionJump(cluster, places, source, version());
+    private RevisionBump revisionJump() {
+        return new RevisionBump(cluster, places, source, version());
     }
 
-    private long bump() {
-        return jump().by();
+    private long revisionBump() {
+        return revisionJump().amount();
     }
 
     /// Names the id that is replaced, even if it is an earlier one or not on record yet.
-    private String token() {
+    private String clusterToken() {
         var lineage = cluster.seen().lineage();
         return replaced.filter(lineage::accepts)
                 .map(Lineage::of)

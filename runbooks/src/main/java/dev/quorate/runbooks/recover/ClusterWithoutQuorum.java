@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 
 /// What is left of a cluster without quorum. Its members are assumed to be on the hosts of the configured endpoints
 /// and on those that hold one of its logs. A member list says which of them vote, where one is known.
-public record LostCluster(ClusterState seen) {
+public record ClusterWithoutQuorum(ClusterState seen) {
     private static final int PEER_PORT = 2380;
 
     /// Hosts in a peer URL that other members cannot reach. A restored v2 backup advertises such a URL.
@@ -50,13 +50,13 @@ public record LostCluster(ClusterState seen) {
                 .map(Url::address)
                 .filter(address -> !isProxy(address) && !hasLeft(address))
                 .forEach(hosts::add);
-        holders().forEach(survivor -> hosts.add(survivor.address()));
+        hostsWithLog().forEach(survivor -> hosts.add(survivor.address()));
         return List.copyOf(hosts);
     }
 
     /// Returns the plan that clears what an earlier one left on these hosts, if there is anything.
-    Optional<Planned> leftovers(Ask ask) {
-        return new Leftovers(ask, seen).plan(memberHosts(), arithmetic());
+    Optional<Planned> planCleanup(Ask ask) {
+        return new Leftovers(ask, seen).plan(memberHosts(), votingSeats());
     }
 
     String hostList() {
@@ -90,14 +90,14 @@ public record LostCluster(ClusterState seen) {
     /// Names the endpoints that do not count as members, and the logs that do not count as survivors.
     List<String> remarks() {
         var survivors = survivors();
-        var outdated = holders().stream()
+        var outdated = hostsWithLog().stream()
                 .filter(one -> !survivors.contains(one) && !one.isEmpty())
-                .map(one -> one.holds() + " of cluster " + one.log().cluster()
+                .map(one -> one.describeHolding() + " of cluster " + one.log().cluster()
                         + ", from before a restore. That data is neither used nor deleted.");
-        return Stream.concat(outdated, left().stream()).toList();
+        return Stream.concat(outdated, describeRetiredHosts().stream()).toList();
     }
 
-    private List<String> left() {
+    private List<String> describeRetiredHosts() {
         return seen.endpoints().stream()
                 .map(view -> view.endpoint().address())
                 .filter(this::hasLeft)
@@ -109,18 +109,18 @@ public record LostCluster(ClusterState seen) {
 
     /// Returns the survivors, most data first. Logs under different cluster ids cannot work together, so those of an
     /// id that gives way to another are left out. In a split, people decide that.
-    List<Survivor> survivors() {
-        var all = holders();
+    List<SurvivingMember> survivors() {
+        var all = hostsWithLog();
         return isSplit()
                 ? all
                 : all.stream()
                         .filter(one -> all.stream()
-                                .noneMatch(other -> givesWay(
+                                .noneMatch(other -> isSupersededBy(
                                         one.log().cluster(), other.log().cluster(), all)))
                         .toList();
     }
 
-    String describeSurvivors(Function<Survivor, String> describe) {
+    String describeSurvivors(Function<SurvivingMember, String> describe) {
         return survivors().stream()
                 .map(describe)
                 .collect(Collectors.joining("; ", "Survivors, most data first: ", "."));
@@ -134,38 +134,38 @@ public record LostCluster(ClusterState seen) {
         return !Whereabouts.ofAllMoved(seen).isEmpty();
     }
 
-    private boolean givesWay(ClusterId id, ClusterId rival, List<Survivor> all) {
+    private boolean isSupersededBy(ClusterId id, ClusterId rival, List<SurvivingMember> all) {
         if (rival.equals(id)) {
             return false;
         }
-        var isOutdated = under(id, all)
-                .allMatch(one -> under(rival, all).anyMatch(other -> one.isOutdatedBy(other, seen.lineage())));
+        var isOutdated = withClusterId(id, all)
+                .allMatch(one -> withClusterId(rival, all).anyMatch(other -> one.isOutdatedBy(other, seen.lineage())));
         return isOutdated
                 || (seen.health() instanceof ClusterHealth.Clear health
                         && health.id().equals(id)
                         && hasUniqueData(rival, health, all));
     }
 
-    private boolean hasUniqueData(ClusterId id, ClusterHealth.Clear health, List<Survivor> all) {
+    private boolean hasUniqueData(ClusterId id, ClusterHealth.Clear health, List<SurvivingMember> all) {
         var unique = new Copies(seen, health).unique();
-        return under(id, all).anyMatch(one -> unique.contains(one.address()));
+        return withClusterId(id, all).anyMatch(one -> unique.contains(one.address()));
     }
 
-    private static Stream<Survivor> under(ClusterId id, List<Survivor> all) {
+    private static Stream<SurvivingMember> withClusterId(ClusterId id, List<SurvivingMember> all) {
         return all.stream().filter(one -> one.log().cluster().equals(id));
     }
 
     /// Returns the hosts that hold a log, of whichever cluster id, without those that have retired.
-    List<Survivor> holders() {
+    List<SurvivingMember> hostsWithLog() {
         var all = seen.hosts().stream()
-                .flatMap(host -> Survivor.on(host, seen).stream())
+                .flatMap(host -> SurvivingMember.findOn(host, seen).stream())
                 .filter(one -> !seen.isRetired(one.address()))
                 .toList();
-        return Copy.furthestFirst(all, Survivor::copy);
+        return Copy.furthestFirst(all, SurvivingMember::copy);
     }
 
     /// Members' hosts on which nothing owns etcd.
-    List<Address> bare() {
+    List<Address> hostsWithoutUnit() {
         return memberHosts().stream()
                 .filter(address -> seen.facts(address)
                         .filter(facts -> facts.owner() instanceof HostView.Nobody)
@@ -174,21 +174,21 @@ public record LostCluster(ClusterState seen) {
     }
 
     /// Members' hosts that can be worked on, whether they hold a log or not.
-    List<EtcdHost> places() {
+    List<EtcdHost> usableHosts() {
         return memberHosts().stream()
                 .flatMap(address -> seen.host(address).stream())
                 .flatMap(host -> EtcdHost.of(host).stream())
                 .toList();
     }
 
-    List<EtcdHost> hostsBesides(Survivor chosen) {
-        return places().stream()
+    List<EtcdHost> hostsBesides(SurvivingMember chosen) {
+        return usableHosts().stream()
                 .filter(place -> !place.address().equals(chosen.address()))
                 .toList();
     }
 
     /// Returns the unreachable hosts. Any of them may run a member, because an added member need not be an endpoint.
-    List<HostView.Unreached> unreached() {
+    List<HostView.Unreached> unreachedHosts() {
         return seen.hosts().stream()
                 .filter(HostView.Unreached.class::isInstance)
                 .map(HostView.Unreached.class::cast)
@@ -196,21 +196,21 @@ public record LostCluster(ClusterState seen) {
     }
 
     List<Address> unreachedAddresses() {
-        return unreached().stream().map(HostView::address).toList();
+        return unreachedHosts().stream().map(HostView::address).toList();
     }
 
     /// Returns the hosts that the target matches by address, by their own host name, or by the member id in their log.
-    public List<Address> named(Target target) {
+    public List<Address> findHosts(Target target) {
         return memberHosts().stream()
                 .filter(address -> address.value().equals(target.word())
                         || seen.facts(address)
                                 .filter(facts ->
-                                        facts.hostName().equalsIgnoreCase(target.word()) || logs(facts, target))
+                                        facts.hostName().equalsIgnoreCase(target.word()) || holdsLogOf(facts, target))
                                 .isPresent())
                 .toList();
     }
 
-    private static boolean logs(HostView.Facts facts, Target target) {
+    private static boolean holdsLogOf(HostView.Facts facts, Target target) {
         return facts.data()
                 .flatMap(HostView.DataDirectory::wal)
                 .filter(log -> MemberId.parse(target.word())
@@ -221,7 +221,7 @@ public record LostCluster(ClusterState seen) {
 
     /// Checks whether the members that lack committed entries of the most advanced one are a majority on their own, or
     /// one of them would be elected. In a joint start they would outvote it, and what only it has would be lost.
-    boolean isOutvoted(List<Survivor> together) {
+    boolean isOutvoted(List<SurvivingMember> together) {
         return together.stream()
                 .anyMatch(furthest -> together.stream().anyMatch(furthest::isOverruledBy)
                         || isMajority(together.stream()
@@ -230,9 +230,9 @@ public record LostCluster(ClusterState seen) {
     }
 
     /// Warns of snapshots and earlier observations that certainly have more data than all of these survivors.
-    List<String> furtherThan(List<Survivor> goingOn) {
+    List<String> warnOfNewerCopies(List<SurvivingMember> goingOn) {
         var most = goingOn.stream()
-                .mapToLong(one -> one.extent().map(DataExtent::atMost).orElse(Long.MAX_VALUE))
+                .mapToLong(one -> one.dataExtent().map(DataExtent::atMost).orElse(Long.MAX_VALUE))
                 .max()
                 .orElse(0);
         var id = goingOn.stream().map(one -> one.log().cluster()).findFirst();
@@ -240,8 +240,8 @@ public record LostCluster(ClusterState seen) {
     }
 
     /// Whether these survivors are a majority of the voters.
-    boolean isMajority(List<Survivor> some) {
-        var seats = arithmetic().seats();
+    boolean isMajority(List<SurvivingMember> some) {
+        var seats = votingSeats().seats();
         var votes = seats.stream()
                 .filter(seat -> some.stream().anyMatch(one -> one.log().member().equals(seat.id())))
                 .count();
@@ -267,23 +267,23 @@ public record LostCluster(ClusterState seen) {
     }
 
     /// Returns the voters' seats; without a quorum none is healthy. Without a member list, the hosts stand in for it.
-    public Arithmetic arithmetic() {
+    public Arithmetic votingSeats() {
         return new Arithmetic(
                 voters().isEmpty()
                         ? memberHosts().stream()
                                 .filter(address -> !hasLearner(address))
-                                .map(this::seat)
+                                .map(this::seatOf)
                                 .toList()
-                        : voters().stream().map(this::seat).toList());
+                        : voters().stream().map(this::seatOf).toList());
     }
 
     int voterCount() {
-        return arithmetic().seats().size();
+        return votingSeats().seats().size();
     }
 
     /// Also gives a seat to a survivor that has no vote yet.
-    Arithmetic arithmeticWith(Survivor chosen) {
-        var voters = arithmetic();
+    Arithmetic votingSeatsWith(SurvivingMember chosen) {
+        var voters = votingSeats();
         var url = peerUrl(chosen.place());
         var learner = new Arithmetic.Seat(chosen.log().member(), url, url.host(), false, false);
         return voters.seats().stream().anyMatch(seat -> seat.peerUrl().equals(url))
@@ -297,7 +297,7 @@ public record LostCluster(ClusterState seen) {
         return survivors().stream().anyMatch(one -> one.address().equals(address) && one.isLearner(seen));
     }
 
-    private Arithmetic.Seat seat(Member member) {
+    private Arithmetic.Seat seatOf(Member member) {
         var url = survivors().stream()
                 .filter(one -> one.log().member().equals(member.id()))
                 .findFirst()
@@ -307,9 +307,10 @@ public record LostCluster(ClusterState seen) {
         return new Arithmetic.Seat(member.id(), url, url.host(), true, healthy);
     }
 
-    private Arithmetic.Seat seat(Address address) {
-        var place =
-                places().stream().filter(one -> one.address().equals(address)).findFirst();
+    private Arithmetic.Seat seatOf(Address address) {
+        var place = usableHosts().stream()
+                .filter(one -> one.address().equals(address))
+                .findFirst();
         var id = seen.wal(address).map(HostView.WalIdentity::member);
         var url = place.map(this::peerUrl)
                 .orElseGet(() -> new Url(seen.endpoints().getFirst().endpoint().scheme(), address.value(), PEER_PORT));
@@ -320,18 +321,18 @@ public record LostCluster(ClusterState seen) {
     }
 
     /// The versions of the members that answer, and of what is installed on the hosts.
-    SeenVersions ages() {
-        var ages = new TreeMap<>(SeenVersions.ofMembers(seen).seen());
+    SeenVersions versions() {
+        var versions = new TreeMap<>(SeenVersions.ofMembers(seen).seen());
         memberHosts()
                 .forEach(address -> seen.facts(address)
                         .flatMap(HostView.Facts::etcdVersion)
-                        .ifPresent(version -> ages.putIfAbsent(address.value(), version)));
-        return new SeenVersions(ages);
+                        .ifPresent(version -> versions.putIfAbsent(address.value(), version)));
+        return new SeenVersions(versions);
     }
 
     /// The generation of etcd to recover. Unknown hosts count as etcd 3.
     Generation generation() {
-        return ages().isAll(Generation.V2) ? Generation.V2 : Generation.V3;
+        return versions().isAll(Generation.V2) ? Generation.V2 : Generation.V3;
     }
 
     /// Prefers the id on record. An etcd on an empty folder may have made up another one.
@@ -349,7 +350,7 @@ public record LostCluster(ClusterState seen) {
         return seen.lineage().current().or(() -> ids.stream().findFirst().filter(_ -> ids.size() == 1));
     }
 
-    List<ClusterId> clusters() {
+    List<ClusterId> clusterIds() {
         return survivors().stream().map(one -> one.log().cluster()).distinct().toList();
     }
 }
