@@ -40,9 +40,9 @@ public final class RenewCertificates extends BuiltInRunbook {
     }
 
     @Override
-    public Planned plan(Ask ask, ClusterState look) {
+    public Planned plan(Ask ask, ClusterState observed) {
         var refusals = new Refusals("I did not plan to renew the certificates of " + ask.cluster() + ".");
-        return Plans.reviewed(look, seen -> switch (seen.health()) {
+        return Plans.reviewed(observed, seen -> switch (seen.health()) {
             case ClusterHealth.Blind _ -> refusals.unclear(seen);
             case ClusterHealth.Clear health ->
                 plan(ask, seen, refusals, Optional.of(health.id()), Arithmetic.of(health));
@@ -56,22 +56,23 @@ public final class RenewCertificates extends BuiltInRunbook {
     private static Planned plan(
             Ask ask, ClusterState seen, Refusals refusals, Optional<ClusterId> cluster, Arithmetic members) {
         var hosts = seen.hosts().stream()
-                .flatMap(view -> MemberHost.of(view, members, seen).stream())
-                .sorted(Comparator.comparing((MemberHost host) -> !host.hasExpired())
-                        .thenComparing(MemberHost::at))
+                .flatMap(view -> RenewalHost.of(view, members, seen).stream())
+                .sorted(Comparator.comparing((RenewalHost host) -> !host.hasExpired())
+                        .thenComparing(RenewalHost::at))
                 .toList();
         if (hosts.isEmpty()) {
-            return withoutHosts(seen, refusals, members);
+            return refuseWithoutHosts(seen, refusals, members);
         }
-        return sharedHost(members, refusals)
+        return refuseSharedHost(members, refusals)
                 .or(() -> BlockingFindings.findForRenewal(seen).map(refusals::forCause))
                 .or(() -> hosts.stream()
-                        .flatMap(host -> host.fault().stream())
+                        .flatMap(host -> host.findFault().stream())
                         .findFirst()
-                        .map(fault -> unfit(fault, refusals)))
+                        .map(fault -> refuseForFault(fault, refusals)))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> cluster.map(
-                                id -> new Renewal(ask, seen, id, asSeenFrom(hosts, members), hosts).planned(refusals))
+                                id -> new RenewalPlanner(ask, seen, id, withHealthFromHosts(hosts, members), hosts)
+                                        .plan(refusals))
                         .orElseGet(() -> refusals.no(
                                 "There is no quorum, and the hosts do not show one cluster id. New certificates could"
                                         + " connect members that do not belong together.",
@@ -79,7 +80,7 @@ public final class RenewCertificates extends BuiltInRunbook {
     }
 
     /// A member that rejects the bot's connection may still be healthy.
-    private static Arithmetic asSeenFrom(List<MemberHost> hosts, Arithmetic members) {
+    private static Arithmetic withHealthFromHosts(List<RenewalHost> hosts, Arithmetic members) {
         var all = members;
         for (var host : hosts) {
             all = host.isHealthy() ? all.after(new Change.Start(host.seat().peerUrl())) : all;
@@ -87,7 +88,7 @@ public final class RenewCertificates extends BuiltInRunbook {
         return all;
     }
 
-    private static Optional<Refusal> sharedHost(Arithmetic members, Refusals refusals) {
+    private static Optional<Refusal> refuseSharedHost(Arithmetic members, Refusals refusals) {
         var seen = new HashSet<Address>();
         return members.seats().stream()
                 .map(seat -> seat.peerUrl().address())
@@ -98,7 +99,7 @@ public final class RenewCertificates extends BuiltInRunbook {
                         "Replace their certificates by hand. etcd needs no restart."));
     }
 
-    private static Refusal unfit(CertificateValidator.Fault fault, Refusals refusals) {
+    private static Refusal refuseForFault(CertificateValidator.Fault fault, Refusals refusals) {
         var why = fault.why().replaceFirst("^on ", "On ") + ".";
         return fault.kind() == CertificateValidator.Fault.Kind.AUTHORITY
                 ? refusals.no(
@@ -111,7 +112,7 @@ public final class RenewCertificates extends BuiltInRunbook {
                                 + ", etcd does not use it, and you can also delete it."));
     }
 
-    private static Refusal withoutHosts(ClusterState seen, Refusals refusals, Arithmetic members) {
+    private static Refusal refuseWithoutHosts(ClusterState seen, Refusals refusals, Arithmetic members) {
         var usesTls = Stream.concat(
                         seen.endpoints().stream().map(EndpointView::endpoint),
                         members.seats().stream().map(Arithmetic.Seat::peerUrl))
@@ -121,7 +122,7 @@ public final class RenewCertificates extends BuiltInRunbook {
         }
         var first = seen.endpoints().getFirst().endpoint().address();
         return refusals.no(
-                "I cannot work on any of its hosts. " + MemberHost.whyLeftOut(first, seen),
+                "I cannot work on any of its hosts. " + RenewalHost.explainLeftOut(first, seen),
                 Remedy.of(List.of(new Cure.ByHand(
                         "Have the same CA sign new certificates for the same names and usages, and put them in place"
                                 + " on each host. etcd needs no restart. If kubeadm made the nodes, run this on each as"

@@ -32,15 +32,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What the card of a renewal says beside its steps: the dates, and all that the plan leaves to people.
-record RenewalRemarks(Renewal renewal, MemberStarts starts) {
+record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     private static final String HOSTS = "HOSTS";
     private static final String INSPECTION =
             "openssl x509 -noout -subject -issuer -ext subjectAltName,extendedKeyUsage -in ";
 
     /// `end` is the quorum that is expected after the plan.
-    Remarks of(Quorum end) {
+    Remarks build(Quorum end) {
         var remarks = new Remarks.Builder();
-        leftOut().forEach(words -> remarks.add(Remark.Kind.WARNING, words));
+        describeSkippedHosts().forEach(words -> remarks.add(Remark.Kind.WARNING, words));
         if (renewal.isHealthUnknown()) {
             remarks.add(
                     Remark.Kind.WARNING,
@@ -52,34 +52,35 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                     "The cluster has no quorum yet after this plan: " + end.healthy() + " of " + end.voters()
                             + " members are back, and it needs " + end.majority() + ".");
         }
-        remarks.addAll(about(this::dates));
-        if (renewal.hosts().stream().anyMatch(host -> host.source() == MemberHost.Source.COMMAND)) {
+        remarks.addAll(groupByHosts(this::describeExpiryDates));
+        if (renewal.hosts().stream()
+                .anyMatch(host -> host.certificateSource() == RenewalHost.CertificateSource.COMMAND)) {
             remarks.add("The renewal command is `"
                     + seen().exam().certificates().command().orElseThrow() + "`. It runs as root.");
         }
-        remarks.addAll(about(this::oldFiles));
-        remarks.addAll(about(this::process));
+        remarks.addAll(groupByHosts(this::describeOldFiles));
+        remarks.addAll(groupByHosts(this::describeRestartNeed));
         Stream.of(
-                        stillToRenew(),
-                        about(this::stillToStart),
-                        about(this::ofKubernetes),
-                        about(this::ofAuthority),
-                        ownCertificate())
+                        describeUnrenewed(),
+                        groupByHosts(this::describePendingStart),
+                        groupByHosts(this::warnOfKubernetesExpiry),
+                        groupByHosts(this::warnOfAuthorityExpiry),
+                        warnOfBotCertificate())
                 .flatMap(List::stream)
                 .forEach(words -> remarks.add(Remark.Kind.AFTERWARDS, words));
         return remarks.build();
     }
 
     /// For a plan that would change nothing: refuses it if something is still to be done.
-    Optional<Refusal> whyPointless(Refusals refusals) {
-        var due = renewal.hosts().stream().filter(MemberHost::staysDue).toList();
+    Optional<Refusal> refuseIfPointless(Refusals refusals) {
+        var due = renewal.hosts().stream().filter(RenewalHost::staysDue).toList();
         if (due.isEmpty()) {
             return renewal.hosts().stream()
-                    .filter(MemberHost::needsRestart)
+                    .filter(RenewalHost::needsRestart)
                     .findFirst()
                     .map(host -> refusals.no(
                             "etcd on " + host.at() + " needs a restart to pick up its new certificates. "
-                                    + starts.whyNoRestart(host).orElseThrow(),
+                                    + starts.explainNoRestart(host).orElseThrow(),
                             "Restart it by hand, while the other members are healthy."));
         }
         var first = due.getFirst();
@@ -88,8 +89,9 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                 .distinct()
                 .toList();
         return Optional.of(refusals.no(
-                "I have no new certificates for " + list(due) + ". "
-                        + first.lackForKubeadm().orElse("My configuration names no `renew-command` that makes them."),
+                "I have no new certificates for " + listHosts(due) + ". "
+                        + first.explainKubeadmObstacle()
+                                .orElse("My configuration names no `renew-command` that makes them."),
                 Remedy.of(List.of(new Cure.ByHand(
                                 "Have the same CA sign new ones for the same names and usages. Put"
                                         + " each beside its old file, as "
@@ -100,18 +102,19 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                         .thenAskAgain()));
     }
 
-    private List<String> leftOut() {
+    private List<String> describeSkippedHosts() {
         return Stream.concat(
-                        absent().map(host ->
-                                MemberHost.whyLeftOut(host, seen()) + " Its certificates stay as they are."),
-                        about(host -> Optional.of("I have no new certificates for " + HOSTS + ". The old ones "
-                                                + oldEnd(host) + ".")
+                        absentHosts()
+                                .map(host -> RenewalHost.explainLeftOut(host, seen())
+                                        + " Its certificates stay as they are."),
+                        groupByHosts(host -> Optional.of("I have no new certificates for " + HOSTS + ". The old ones "
+                                                + describeOldExpiry(host) + ".")
                                         .filter(_ -> host.staysDue()))
                                 .stream())
                 .toList();
     }
 
-    private Stream<Address> absent() {
+    private Stream<Address> absentHosts() {
         return renewal.members().seats().stream()
                 .map(Arithmetic.Seat::peerUrl)
                 .filter(url -> renewal.hosts().stream()
@@ -119,10 +122,10 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                 .map(Url::address);
     }
 
-    private List<String> stillToRenew() {
+    private List<String> describeUnrenewed() {
         var hosts = Stream.concat(
-                        absent(),
-                        renewal.hosts().stream().filter(MemberHost::staysDue).map(MemberHost::at))
+                        absentHosts(),
+                        renewal.hosts().stream().filter(RenewalHost::staysDue).map(RenewalHost::at))
                 .map(Address::value)
                 .collect(Collectors.joining(", "));
         return hosts.isEmpty()
@@ -131,43 +134,45 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                         + " again once I can renew them.");
     }
 
-    private Optional<String> dates(MemberHost host) {
-        var old = "On " + HOSTS + ", the old certificates " + oldEnd(host) + ". ";
-        return switch (host.source()) {
+    private Optional<String> describeExpiryDates(RenewalHost host) {
+        var old = "On " + HOSTS + ", the old certificates " + describeOldExpiry(host) + ". ";
+        return switch (host.certificateSource()) {
             case STAGED ->
                 Optional.of(old + "The new ones, which you have put beside them, end on "
-                        + end(host, KeyPair::stagedOrCurrent) + ".");
+                        + expiryDate(host, KeyPair::stagedOrCurrent) + ".");
             case COMMAND ->
                 Optional.of(old + "The command decides when the new ones end. I only take ones that" + " last longer.");
             case KUBEADM ->
-                Optional.of(old + "The new ones end on " + Utc.date(seen().at().plus(MemberHost.KUBEADM_VALIDITY))
-                        + ", unless kubeadm's configuration sets another validity. They are " + names(host) + ".");
+                Optional.of(old + "The new ones end on " + Utc.date(seen().at().plus(RenewalHost.KUBEADM_VALIDITY))
+                        + ", unless kubeadm's configuration sets another validity. They are " + listKubeadmFiles(host)
+                        + ".");
             case NONE ->
-                Optional.of("On " + HOSTS + ", I check the certificates that are in place. They " + oldEnd(host) + ".")
+                Optional.of("On " + HOSTS + ", I check the certificates that are in place. They "
+                                + describeOldExpiry(host) + ".")
                         .filter(_ -> !host.staysDue());
         };
     }
 
-    private static String names(MemberHost host) {
+    private static String listKubeadmFiles(RenewalHost host) {
         return host.filesForKubeadm().stream()
                 .filter(path -> path.endsWith(".crt"))
                 .map(path -> path.replaceFirst(".*/", ""))
                 .collect(Collectors.joining(", "));
     }
 
-    private String oldEnd(MemberHost host) {
+    private String describeOldExpiry(RenewalHost host) {
         var isOver = host.found()
                 .earliestExpiry(KeyPair::current)
                 .filter(seen().at()::isAfter)
                 .isPresent();
-        return (isOver ? "expired on " : "end on ") + end(host, KeyPair::current);
+        return (isOver ? "expired on " : "end on ") + expiryDate(host, KeyPair::current);
     }
 
-    private static String end(MemberHost host, Function<KeyPair, HostCertificates.CertificateFile> which) {
+    private static String expiryDate(RenewalHost host, Function<KeyPair, HostCertificates.CertificateFile> which) {
         return host.found().earliestExpiry(which).map(Utc::date).orElse("an unknown day");
     }
 
-    private Optional<String> oldFiles(MemberHost host) {
+    private Optional<String> describeOldFiles(RenewalHost host) {
         return Optional.of("I keep the old files on " + HOSTS + " with the ending ." + Stamp.suffix(seen())
                         + (host.hasExpired()
                                 ? ". `abort` does not put them back, because they have expired."
@@ -175,8 +180,8 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                 .filter(_ -> host.getsNewFiles());
     }
 
-    private Optional<String> process(MemberHost host) {
-        if (starts.includes(host) && host.needsRestart()) {
+    private Optional<String> describeRestartNeed(RenewalHost host) {
+        if (starts.willStart(host) && host.needsRestart()) {
             return Optional.of("etcd on " + HOSTS + " does not pick up new files while it runs, so I restart it."
                     + (host.isHealthy() ? "" : " That ends the connections that are still open."));
         }
@@ -186,16 +191,16 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                             ? " If kubelet has ended the pod, it may take five minutes to start" + " it again."
                             : ""));
         }
-        if (!host.getsNewFiles() || host.needsRestart() || starts.includes(host)) {
+        if (!host.getsNewFiles() || host.needsRestart() || starts.willStart(host)) {
             return Optional.empty();
         }
-        if (!renewal.isProvenAtOnce(host)) {
+        if (!renewal.isVerifiedAtOnce(host)) {
             return Optional.of(
                     "etcd on " + HOSTS + " is down, so I cannot verify that it serves the new certificates.");
         }
         var isUnseen = Stream.of(Use.SERVER, Use.PEER)
                 .anyMatch(use -> host.found().findPair(use).isPresent()
-                        && !host.shownPorts().contains(use));
+                        && !host.inspectedPorts().contains(use));
         return Optional.of("etcd on " + HOSTS + " needs no restart."
                 + (isUnseen
                         ? " I cannot verify what each of its ports serves: one is closed to"
@@ -203,12 +208,12 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                         : ""));
     }
 
-    private Optional<String> stillToStart(MemberHost host) {
-        if (starts.includes(host)) {
+    private Optional<String> describePendingStart(RenewalHost host) {
+        if (starts.willStart(host)) {
             return Optional.empty();
         }
         return host.needsRestart()
-                ? starts.whyNoRestart(host)
+                ? starts.explainNoRestart(host)
                         .map(why -> "etcd on " + HOSTS + " shows its old certificates until you restart it. I do not: "
                                 + why)
                 : Optional.of("etcd on " + HOSTS + " stays stopped. Ask " + BotCommand.DIAGNOSE
@@ -217,11 +222,11 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
     }
 
     /// kubeadm makes all certificates of a node on the same day.
-    private Optional<String> ofKubernetes(MemberHost host) {
+    private Optional<String> warnOfKubernetesExpiry(RenewalHost host) {
         var others = new TreeMap<>(host.found().others());
         others.values()
                 .removeIf(chain -> chain.until()
-                        .isAfter(seen().at().plus(MemberHost.KUBEADM_VALIDITY).minus(ClusterCertificates.DUE)));
+                        .isAfter(seen().at().plus(RenewalHost.KUBEADM_VALIDITY).minus(ClusterCertificates.DUE)));
         return others.values().stream()
                 .map(CertificateChain::until)
                 .min(Instant::compareTo)
@@ -233,14 +238,14 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                         + " copy the new admin.conf to where you use it.");
     }
 
-    private Optional<String> ofAuthority(MemberHost host) {
+    private Optional<String> warnOfAuthorityExpiry(RenewalHost host) {
         var signed = host.found().pairs().stream()
                 .flatMap(pair -> pair.stagedOrCurrent().chain().stream())
                 .toList();
         var relied = host.found()
                 .earliestExpiry(KeyPair::stagedOrCurrent)
                 .filter(_ -> host.found().hasStaged())
-                .orElseGet(() -> seen().at().plus(MemberHost.KUBEADM_VALIDITY));
+                .orElseGet(() -> seen().at().plus(RenewalHost.KUBEADM_VALIDITY));
         return host.found().authorities().values().stream()
                 .flatMap(file -> file.content().stream())
                 .map(bundle -> bundle.reliedOnBy(signed).until())
@@ -251,12 +256,12 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
     }
 
     /// A bot on a node may use that node's own files, which the plan renews.
-    private List<String> ownCertificate() {
+    private List<String> warnOfBotCertificate() {
         var all = seen().exam().certificates();
         return all.own().identity().stream()
                 .filter(_ -> all.own().expiresBefore(seen().at().plus(ClusterCertificates.DUE)))
                 .filter(own -> renewal.hosts().stream()
-                        .filter(MemberHost::getsNewFiles)
+                        .filter(RenewalHost::getsNewFiles)
                         .flatMap(host -> host.found().pairs().stream())
                         .noneMatch(pair ->
                                 pair.current().path().equals(own.certificate().path())
@@ -273,18 +278,18 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
     }
 
     /// Returns each sentence once, with all hosts to which it applies in the place of HOSTS.
-    private List<String> about(Function<MemberHost, Optional<String>> sentence) {
-        var groups = new LinkedHashMap<String, List<MemberHost>>();
+    private List<String> groupByHosts(Function<RenewalHost, Optional<String>> sentence) {
+        var groups = new LinkedHashMap<String, List<RenewalHost>>();
         renewal.hosts()
                 .forEach(host -> sentence.apply(host)
                         .ifPresent(words -> groups.computeIfAbsent(words, _ -> new ArrayList<>())
                                 .add(host)));
         return groups.entrySet().stream()
-                .map(group -> group.getKey().replaceFirst(HOSTS, list(group.getValue())))
+                .map(group -> group.getKey().replaceFirst(HOSTS, listHosts(group.getValue())))
                 .toList();
     }
 
-    private static String list(List<MemberHost> hosts) {
+    private static String listHosts(List<RenewalHost> hosts) {
         return hosts.stream().map(host -> host.at().value()).collect(Collectors.joining(", "));
     }
 

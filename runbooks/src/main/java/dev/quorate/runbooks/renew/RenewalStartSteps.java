@@ -27,33 +27,33 @@ import java.util.Optional;
 
 /// The starts of a renewal: of a member that does not pick its files up, and of stopped members while there is no
 /// quorum. Like any start, each has to pass the start gate.
-record MemberStarts(Renewal renewal, Refusals refusals) {
+record RenewalStartSteps(RenewalPlanner renewal, Refusals refusals) {
     private static final int START_SECONDS = 120;
 
     /// The leader comes last.
     List<Step> steps() {
         return renewal.hosts().stream()
-                .filter(this::includes)
-                .sorted(Comparator.comparing(this::leads))
+                .filter(this::willStart)
+                .sorted(Comparator.comparing(this::isLeader))
                 .flatMap(host -> steps(host).stream())
                 .toList();
     }
 
-    boolean includes(MemberHost host) {
-        return host.needsRestart() ? whyNoRestart(host).isEmpty() : isStarted(host);
+    boolean willStart(RenewalHost host) {
+        return host.needsRestart() ? explainNoRestart(host).isEmpty() : shouldStartStopped(host);
     }
 
     /// Says in whole sentences why a member that needs a restart does not get it.
-    Optional<String> whyNoRestart(MemberHost host) {
-        return unfit(host).or(() -> host.isHealthy() ? againstOrderlyRestart(host) : againstStop(host));
+    Optional<String> explainNoRestart(RenewalHost host) {
+        return findHostObstacle(host).or(() -> host.isHealthy() ? findRestartObstacle(host) : findStopObstacle(host));
     }
 
-    private Optional<String> unfit(MemberHost host) {
+    private Optional<String> findHostObstacle(RenewalHost host) {
         var guards = new HostGuards(refusals, seen(), host.place());
         return guards.unit().or(guards::directory).map(Refusal::why);
     }
 
-    private Optional<String> againstOrderlyRestart(MemberHost host) {
+    private Optional<String> findRestartObstacle(RenewalHost host) {
         if (!(seen().health() instanceof ClusterHealth.Clear health)
                 || renewal.isBotShutOut()
                 || !host.seat().healthy()) {
@@ -79,7 +79,7 @@ record MemberStarts(Renewal renewal, Refusals refusals) {
     }
 
     /// A member that takes no new connection may still vote over its old ones.
-    private Optional<String> againstStop(MemberHost host) {
+    private Optional<String> findStopObstacle(RenewalHost host) {
         if (!host.hasExpired()) {
             return Optional.of("It is down, and not because of its certificates.");
         }
@@ -89,22 +89,22 @@ record MemberStarts(Renewal renewal, Refusals refusals) {
                 : Optional.empty();
     }
 
-    private boolean isStarted(MemberHost host) {
+    private boolean shouldStartStopped(RenewalHost host) {
         var unit = host.place().unit();
         return unit.stopped()
                 && !renewal.members().quorum().holds()
                 && !renewal.isHealthUnknown()
                 && !host.staysDue()
                 && (!unit.isPod() || unit.startsAtBoot())
-                && unfit(host).isEmpty()
-                && StartGate.judge(StartRequest.toRejoin(host.at(), renewal.cluster(), voters()), seen())
+                && findHostObstacle(host).isEmpty()
+                && StartGate.judge(StartRequest.toRejoin(host.at(), renewal.cluster(), voterCount()), seen())
                         instanceof StartVerdict.Safe;
     }
 
-    private List<Step> steps(MemberHost host) {
+    private List<Step> steps(RenewalHost host) {
         var place = host.place();
         if (!host.needsRestart()) {
-            return List.of(start(host));
+            return List.of(startStep(host));
         }
         if (host.isHealthy() && seen().health() instanceof ClusterHealth.Clear health) {
             var now = new PlanContext(renewal.ask(), seen(), health);
@@ -119,22 +119,22 @@ record MemberStarts(Renewal renewal, Refusals refusals) {
         return List.of(
                 HostSteps.fence(place, Risk.CHANGING, new CureCheck.ServesNobody(host.at())),
                 HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING),
-                start(host));
+                startStep(host));
     }
 
     /// Only its process can be seen, until enough others have their new certificates too.
-    private Step start(MemberHost host) {
-        var safe = new CureCheck.SafeToStart(host.at(), renewal.cluster(), voters());
+    private Step startStep(RenewalHost host) {
+        var safe = new CureCheck.SafeToStart(host.at(), renewal.cluster(), voterCount());
         var runs = new HostCheck.Runs(host.at(), host.place().unit().name());
         return HostSteps.startEtcd(host.place(), host.seat().peerUrl(), Risk.CHANGING, safe, runs, START_SECONDS);
     }
 
-    private boolean leads(MemberHost host) {
+    private boolean isLeader(RenewalHost host) {
         return seen().health() instanceof ClusterHealth.Clear health
                 && health.leader().equals(host.seat().id());
     }
 
-    private int voters() {
+    private int voterCount() {
         return renewal.members().quorum().voters();
     }
 

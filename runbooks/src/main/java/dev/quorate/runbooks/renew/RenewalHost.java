@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A member's host whose certificates were read: where its new ones come from, and the steps that put them in place.
-record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostCertificates found) {
+record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostCertificates found) {
     /// What kubeadm gives a certificate, unless its configuration says otherwise.
     static final Duration KUBEADM_VALIDITY = Duration.ofDays(365);
 
@@ -39,7 +39,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
             List.of("/etcd/server", "/etcd/peer", "/etcd/healthcheck-client", "/apiserver-etcd-client");
 
     /// The first that applies is used.
-    enum Source {
+    enum CertificateSource {
         /// The operator has put new files beside the old ones.
         STAGED,
         COMMAND,
@@ -48,7 +48,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
         NONE
     }
 
-    static Optional<MemberHost> of(HostView view, Arithmetic members, ClusterState seen) {
+    static Optional<RenewalHost> of(HostView view, Arithmetic members, ClusterState seen) {
         var logged = view.wal().map(HostView.WalIdentity::member);
         var seat = members.seats().stream()
                 .filter(one -> one.peerUrl().address().equals(view.address()))
@@ -58,11 +58,11 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                         .findFirst());
         var found = seen.exam().certificates().findOnHost(view.address());
         return EtcdHost.of(view)
-                .flatMap(place -> seat.flatMap(own -> found.map(files -> new MemberHost(seen, place, own, files))));
+                .flatMap(place -> seat.flatMap(own -> found.map(files -> new RenewalHost(seen, place, own, files))));
     }
 
-    /// Says in a sentence why there is no `MemberHost` at this address.
-    static String whyLeftOut(Address host, ClusterState seen) {
+    /// Says in a sentence why there is no `RenewalHost` at this address.
+    static String explainLeftOut(Address host, ClusterState seen) {
         return switch (seen.host(host).orElse(null)) {
             case null -> host + " is not in my configuration.";
             case HostView.Unreached unreached -> "I cannot reach " + host + ": " + unreached.why() + ".";
@@ -94,25 +94,25 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                 .isPresent();
     }
 
-    Source source() {
+    CertificateSource certificateSource() {
         if (found.hasStaged()) {
-            return Source.STAGED;
+            return CertificateSource.STAGED;
         }
         // systemd copies such files for each start, and nobody can write there.
         if (found.listFiles().stream().anyMatch(path -> path.startsWith("/run/credentials/"))) {
-            return Source.NONE;
+            return CertificateSource.NONE;
         }
         if (isRenewedAlready()) {
-            return Source.NONE;
+            return CertificateSource.NONE;
         }
         if (seen.exam().certificates().command().isPresent()) {
-            return Source.COMMAND;
+            return CertificateSource.COMMAND;
         }
         return kubeadmFolder().isPresent()
-                        && lackForKubeadm().isEmpty()
+                        && explainKubeadmObstacle().isEmpty()
                         && !filesForKubeadm().isEmpty()
-                ? Source.KUBEADM
-                : Source.NONE;
+                ? CertificateSource.KUBEADM
+                : CertificateSource.NONE;
     }
 
     /// When a plan is asked again for a host that was away, the others do not need another turn.
@@ -126,7 +126,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     boolean getsNewFiles() {
-        return source() != Source.NONE;
+        return certificateSource() != CertificateSource.NONE;
     }
 
     /// Whether its certificates are due, and the plan has no way to new ones.
@@ -159,7 +159,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     /// Says in a sentence why kubeadm cannot renew the files that it has made here.
-    Optional<String> lackForKubeadm() {
+    Optional<String> explainKubeadmObstacle() {
         return kubeadmFolder().flatMap(folder -> {
             if (!found.hasKubeadm()) {
                 return Optional.of("kubeadm is not installed on " + at() + ".");
@@ -183,9 +183,9 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     /// Returns what is known to be wrong before anything runs.
-    Optional<CertificateValidator.Fault> fault() {
+    Optional<CertificateValidator.Fault> findFault() {
         var review = new CertificateValidator(seen, at(), found);
-        return switch (source()) {
+        return switch (certificateSource()) {
             case STAGED -> review.checkStaged();
             case COMMAND -> Optional.empty();
             case KUBEADM ->
@@ -202,12 +202,12 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                 at(), found.hasStaged() ? found.fingerprint(KeyPair::stagedOrCurrent) : "");
         var checkAndInstall = Stream.of(
                 VerifySteps.that(ask, "Check the new certificates on " + at(), fit, CHECK_SECONDS),
-                install(fit, rejoins));
-        Stream<Step> steps = switch (source()) {
+                installStep(fit, rejoins));
+        Stream<Step> steps = switch (certificateSource()) {
             case STAGED -> checkAndInstall;
             case COMMAND ->
                 Stream.concat(
-                        Stream.of(make(
+                        Stream.of(renewStep(
                                 "Run the renewal command on " + at(),
                                 new Action.RenewWithCommand(
                                         at(),
@@ -218,7 +218,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                         checkAndInstall);
             case KUBEADM ->
                 Stream.concat(
-                        Stream.of(make(
+                        Stream.of(renewStep(
                                 "Have kubeadm make new certificates on " + at(),
                                 new Action.RenewWithKubeadm(
                                         at(),
@@ -237,7 +237,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
         return steps.toList();
     }
 
-    private Step make(String title, Action.OnCertificates action) {
+    private Step renewStep(String title, Action.OnCertificates action) {
         return new Step(
                 title,
                 Risk.CHANGING,
@@ -253,7 +253,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     /// An undo that put expired certificates back would only take the member out again.
-    private Step install(Check fit, boolean rejoins) {
+    private Step installStep(Check fit, boolean rejoins) {
         var old = found.fingerprint(KeyPair::current);
         var suffix = Stamp.suffix(seen);
         var step = new Step(
@@ -276,7 +276,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     /// Returns the ports whose certificate a new connection has shown.
-    List<Use> shownPorts() {
+    List<Use> inspectedPorts() {
         return Stream.of(Use.SERVER, Use.PEER)
                 .filter(use -> found.findPair(use).isPresent()
                         && found.connections().shown().containsKey(use))

@@ -29,39 +29,41 @@ import java.util.stream.Stream;
 /// quorum.
 ///
 /// - `members`: those count as healthy that the bot or their own host finds so
-record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members, List<MemberHost> hosts) {
+record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members, List<RenewalHost> hosts) {
     private static final int SERVE_SECONDS = 60;
 
     /// kubelet waits up to five minutes before it starts a pod again that it has ended for lack of a quorum.
     private static final int REJOIN_SECONDS = 420;
 
-    Planned planned(Refusals refusals) {
+    Planned plan(Refusals refusals) {
         var steps = new ArrayList<Step>();
         if (!members.quorum().holds() && hosts.stream().anyMatch(host -> host.hasExpired() && host.getsNewFiles())) {
             var check = new CertificateCheck.SafeToReconnect(
-                    hosts.stream().map(MemberHost::at).toList(),
+                    hosts.stream().map(RenewalHost::at).toList(),
                     cluster,
                     members.quorum().voters());
             if (check.judgeElection(seen) instanceof StartVerdict.Unsafe unsafe) {
-                return unsafeElection(unsafe, refusals);
+                return refuseUnsafeElection(unsafe, refusals);
             }
             steps.add(VerifySteps.that(ask, "Compare the members' data", check, SERVE_SECONDS));
         }
-        var starts = new MemberStarts(this, refusals);
+        var starts = new RenewalStartSteps(this, refusals);
         for (var host : hosts) {
             steps.addAll(host.steps(ask, rejoinsByItself(host)));
-            if (isProvenAtOnce(host)) {
-                served(host, host.shownPorts(), SERVE_SECONDS).ifPresent(steps::add);
+            if (isVerifiedAtOnce(host)) {
+                verifyServedStep(host, host.inspectedPorts(), SERVE_SECONDS).ifPresent(steps::add);
             }
         }
         steps.addAll(starts.steps());
         var remarks = new RenewalRemarks(this, starts);
-        var unmet = steps.stream().anyMatch(Step::changes) ? Optional.<Refusal>empty() : remarks.whyPointless(refusals);
+        var unmet = steps.stream().anyMatch(Step::changes)
+                ? Optional.<Refusal>empty()
+                : remarks.refuseIfPointless(refusals);
         if (unmet.isPresent()) {
             return unmet.get();
         }
         var end = membersAfter(steps);
-        steps.addAll(verification(starts, end));
+        steps.addAll(verifySteps(starts, end));
         return new Plan(
                 "renew certificates in " + ask.cluster(),
                 ask,
@@ -71,12 +73,12 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
                 seen.fingerprint(),
                 members,
                 hosts.stream().flatMap(host -> host.focus().stream()).toList(),
-                remarks.of(end.quorum()),
+                remarks.build(end.quorum()),
                 steps);
     }
 
     /// A member without its data has to be stopped. The gate's own remedy would need the new certificates.
-    private Refusal unsafeElection(StartVerdict.Unsafe unsafe, Refusals refusals) {
+    private Refusal refuseUnsafeElection(StartVerdict.Unsafe unsafe, Refusals refusals) {
         var why = "New certificates would let the members hold an election. ";
         return hosts.stream()
                 .filter(host -> !host.place().unit().stopped() && hasLostData(host))
@@ -88,7 +90,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
                 .orElseGet(() -> refusals.no(why + unsafe.why(), unsafe.remedy()));
     }
 
-    private boolean hasLostData(MemberHost host) {
+    private boolean hasLostData(RenewalHost host) {
         return host.place()
                         .observedData()
                         .filter(data -> data.wal().isEmpty() || data.damaged())
@@ -99,7 +101,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
     }
 
     /// Whether only its expired certificates keep it out, and it needs no start.
-    boolean rejoinsByItself(MemberHost host) {
+    boolean rejoinsByItself(RenewalHost host) {
         return !host.isHealthy()
                 && host.hasExpired()
                 && host.getsNewFiles()
@@ -109,7 +111,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
     }
 
     /// A member that is down for another reason proves nothing, and must not hold up the others.
-    boolean isProvenAtOnce(MemberHost host) {
+    boolean isVerifiedAtOnce(RenewalHost host) {
         return !host.staysDue()
                 && !host.needsRestart()
                 && (host.isHealthy() || (isHealthUnknown() && !host.hasExpired()));
@@ -127,17 +129,17 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
                         .allMatch(host -> host.found().connections().healthy().isEmpty());
     }
 
-    private List<Step> verification(MemberStarts starts, Arithmetic end) {
+    private List<Step> verifySteps(RenewalStartSteps starts, Arithmetic end) {
         var steps = new ArrayList<Step>();
         var quorum = end.quorum();
         for (var host : hosts) {
-            if (rejoinsByItself(host) || starts.includes(host)) {
+            if (rejoinsByItself(host) || starts.willStart(host)) {
                 var ports = Stream.of(Use.SERVER, Use.PEER)
                         .filter(use -> use == Use.SERVER
                                 ? quorum.holds() && host.found().findPair(use).isPresent()
-                                : host.shownPorts().contains(use))
+                                : host.inspectedPorts().contains(use))
                         .toList();
-                served(host, ports, REJOIN_SECONDS).ifPresent(steps::add);
+                verifyServedStep(host, ports, REJOIN_SECONDS).ifPresent(steps::add);
             }
         }
         if (!quorum.holds()) {
@@ -152,7 +154,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
                                             seat.peerUrl().equals(host.seat().peerUrl())
                                                     && seat.voter()
                                                     && seat.healthy()))
-                    .map(MemberHost::at)
+                    .map(RenewalHost::at)
                     .toList();
             if (!asked.isEmpty()) {
                 steps.add(VerifySteps.that(
@@ -175,7 +177,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
         return steps;
     }
 
-    private Optional<Step> served(MemberHost host, List<Use> ports, int waitSeconds) {
+    private Optional<Step> verifyServedStep(RenewalHost host, List<Use> ports, int waitSeconds) {
         return Optional.of(ports)
                 .filter(some -> !some.isEmpty())
                 .map(some -> VerifySteps.that(
