@@ -54,17 +54,17 @@ public final class ReplaceMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return StrayReplacement.of(ask, seen)
+        return StrayMemberPlanner.planIfStray(ask, seen)
                 .orElseGet(() -> Plans.withQuorum(ask, seen, now -> switch (ask.target("X")
                         .in(now.health(), now.hostNames())) {
                     case Target.None(var refusal) ->
-                        removed(now, ask.target("X")).orElse(refusal);
+                        refuseRemovedMember(now, ask.target("X")).orElse(refusal);
                     case Target.One(var member) -> planFor(now, member);
                 }));
     }
 
     /// A user who names a host whose member was removed by hand wants that member back.
-    private static Optional<Refusal> removed(PlanContext now, Target target) {
+    private static Optional<Refusal> refuseRemovedMember(PlanContext now, Target target) {
         return now.seen().hosts().stream()
                 .filter(HostView.Reached.class::isInstance)
                 .map(HostView.Reached.class::cast)
@@ -80,23 +80,23 @@ public final class ReplaceMember extends BuiltInRunbook {
     }
 
     private static Planned planFor(PlanContext now, Member failed) {
-        return Learners.promotionAt(now, failed.address()).orElseGet(() -> replacement(now, failed));
+        return Learners.promotionAt(now, failed.address()).orElseGet(() -> planReplacement(now, failed));
     }
 
-    private static Planned replacement(PlanContext now, Member failed) {
-        var refusals = MemberGuards.refusals(failed);
+    private static Planned planReplacement(PlanContext now, Member failed) {
+        var refusals = ReplacementGuards.refusalsFor(failed);
         return new DataGuards(refusals, now)
                 .keeps(failed.address())
-                .or(() -> MemberGuards.refusal(now, failed))
+                .or(() -> ReplacementGuards.findRefusal(now, failed))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.replace(now, failed)))
-                .or(() -> LostHost.refusal(now, refusals, failed))
+                .or(() -> LostHostGuard.findRefusal(now, refusals, failed))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Leftovers.planOnCleanHost(
-                        now, failed.address(), refusals, place -> planOn(now, failed, place, refusals)));
+                        now, failed.address(), refusals, place -> planOnHost(now, failed, place, refusals)));
     }
 
     /// Returns why the member should not be rebuilt on its own host.
-    static Optional<Refusal> unfit(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
+    static Optional<Refusal> checkHost(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
         var guards = new HostGuards(refusals, now.seen(), place);
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
@@ -105,12 +105,12 @@ public final class ReplaceMember extends BuiltInRunbook {
                 .or(() -> guards.logOf(failed.id(), now.health().id())
                         .filter(_ -> !Stray.isCovered(now.seen(), now.health(), place.address())))
                 .or(() -> guards.runs(failed.peerUrls().getFirst())
-                        .map(refusal -> failed.started() ? refusal : addedWrongly(failed, refusals)))
+                        .map(refusal -> failed.started() ? refusal : refuseWrongPeerUrl(failed, refusals)))
                 .or(guards::space);
     }
 
     /// A replacement keeps the peer URL, and here that URL is the mistake.
-    private static Refusal addedWrongly(Member member, Refusals refusals) {
+    private static Refusal refuseWrongPeerUrl(Member member, Refusals refusals) {
         return refusals.no(
                 "The member was added with the peer URL " + member.peerUrls().getFirst()
                         + " and has never started. etcd on " + member.where() + " does not listen for peers there.",
@@ -119,28 +119,28 @@ public final class ReplaceMember extends BuiltInRunbook {
                         BotCommand.remove(member.id())));
     }
 
-    private static Planned planOn(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
-        return unfit(now, failed, place, refusals)
+    private static Planned planOnHost(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
+        return checkHost(now, failed, place, refusals)
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Plans.joining(
                         now,
                         refusals,
                         place,
-                        others(now.health(), failed),
+                        otherMembers(now.health(), failed),
                         failed.peerUrls().getFirst(),
                         joining -> plan(now, failed, joining)));
     }
 
-    private static List<Member> others(ClusterHealth.Clear health, Member failed) {
+    private static List<Member> otherMembers(ClusterHealth.Clear health, Member failed) {
         return health.members().stream()
                 .filter(member -> !member.id().equals(failed.id()))
                 .toList();
     }
 
     private static Plan plan(PlanContext now, Member failed, Joining joining) {
-        var steps = MemberGuards.hasOtherData(now, failed)
-                ? leavingFirst(now, failed, joining)
-                : leaving(now, failed, joining);
+        var steps = ReplacementGuards.hasDivergentData(now, failed)
+                ? removeThenStop(now, failed, joining)
+                : stopThenRemove(now, failed, joining);
         steps.addAll(joining.toVoterInItsPlace());
         steps.add(now.verifyHealth(now.health().voters().size()));
         steps.addAll(joining.tidy());
@@ -152,7 +152,7 @@ public final class ReplaceMember extends BuiltInRunbook {
                 steps);
     }
 
-    private static List<Step> leaving(PlanContext now, Member failed, Joining joining) {
+    private static List<Step> stopThenRemove(PlanContext now, Member failed, Joining joining) {
         var down = new ClusterCheck.StillDown(failed.id());
         var steps = new ArrayList<Step>();
         steps.add(now.backup());
@@ -171,7 +171,7 @@ public final class ReplaceMember extends BuiltInRunbook {
 
     /// Removes the member before stopping it. Only a running member's data can be compared, and the comparison is
     /// repeated right before the point of no return.
-    private static List<Step> leavingFirst(PlanContext now, Member odd, Joining joining) {
+    private static List<Step> removeThenStop(PlanContext now, Member odd, Joining joining) {
         var steps = new ArrayList<Step>();
         steps.add(now.backup());
         if (now.mayLead(odd)) {

@@ -65,24 +65,24 @@ public final class ReplaceMembers extends BuiltInRunbook {
         var hosts = now.ask().targets("Y").isEmpty()
                 ? dead.stream().map(Member::address).toList()
                 : now.ask().targets("Y").stream().map(now::hostNamed).toList();
-        return lists(refusals, dead, hosts)
-                .or(() -> first(dead, member -> notDead(now, refusals, member)))
-                .or(() -> first(dead, member -> new DataGuards(refusals, now).keeps(member.address())))
+        return checkArguments(refusals, dead, hosts)
+                .or(() -> firstRefusal(dead, member -> refuseUnlessDead(now, refusals, member)))
+                .or(() -> firstRefusal(dead, member -> new DataGuards(refusals, now).keeps(member.address())))
                 .or(() -> new SimplerRemedies(refusals, now.seen()).ofCluster())
-                .or(() -> othersDown(now, refusals, dead))
+                .or(() -> refuseIfOthersDown(now, refusals, dead))
                 .or(() -> new Learners(now, refusals).forgotten())
-                .or(() -> guarded(now, refusals, dead))
-                .or(() -> ByHand.of(now.seen(), refusals).map(_ -> withoutLogin(refusals, dead)))
-                .or(() -> first(hosts, host -> unconfigured(now, refusals, host)))
+                .or(() -> checkQuorumGuard(now, refusals, dead))
+                .or(() -> ByHand.of(now.seen(), refusals).map(_ -> refuseWithoutLogin(refusals, dead)))
+                .or(() -> firstRefusal(hosts, host -> refuseUnconfiguredHost(now, refusals, host)))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> new Succession(now, refusals, dead, hosts).plan());
+                .orElseGet(() -> new MultiReplacePlanner(now, refusals, dead, hosts).plan());
     }
 
-    private static <T> Optional<Refusal> first(List<T> all, Function<T, Optional<Refusal>> guard) {
+    private static <T> Optional<Refusal> firstRefusal(List<T> all, Function<T, Optional<Refusal>> guard) {
         return all.stream().flatMap(one -> guard.apply(one).stream()).findFirst();
     }
 
-    private static Optional<Refusal> lists(Refusals refusals, List<Member> dead, List<Address> hosts) {
+    private static Optional<Refusal> checkArguments(Refusals refusals, List<Member> dead, List<Address> hosts) {
         if (Set.copyOf(dead).size() < dead.size() || Set.copyOf(hosts).size() < hosts.size()) {
             return Optional.of(refusals.no("A member or a host is named twice.", "Name each once."));
         }
@@ -93,7 +93,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                         "Name as many hosts as members, with commas between. A member's own host may be one of them."));
     }
 
-    private static Optional<Refusal> notDead(PlanContext now, Refusals refusals, Member member) {
+    private static Optional<Refusal> refuseUnlessDead(PlanContext now, Refusals refusals, Member member) {
         var at = member.address();
         if (member.learner()) {
             return Optional.of(refusals.no(
@@ -122,7 +122,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
     }
 
     /// etcd adds no member while a voter is down.
-    private static Optional<Refusal> othersDown(PlanContext now, Refusals refusals, List<Member> dead) {
+    private static Optional<Refusal> refuseIfOthersDown(PlanContext now, Refusals refusals, List<Member> dead) {
         return now.health().voters().stream()
                 .filter(voter -> !now.health().healthy(voter) && !dead.contains(voter))
                 .findFirst()
@@ -132,9 +132,9 @@ public final class ReplaceMembers extends BuiltInRunbook {
                                 + ". If it is lost too, name it with the others, with commas between."));
     }
 
-    private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, List<Member> dead) {
+    private static Optional<Refusal> checkQuorumGuard(PlanContext now, Refusals refusals, List<Member> dead) {
         var left = now.health();
-        for (var member : Succession.inOrderOfRemoval(dead)) {
+        for (var member : MultiReplacePlanner.inOrderOfRemoval(dead)) {
             var refusal = refusals.checkChange(
                     new Change.RemoveMember(member.id()),
                     left,
@@ -150,7 +150,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 : Optional.empty();
     }
 
-    private static Refusal withoutLogin(Refusals refusals, List<Member> dead) {
+    private static Refusal refuseWithoutLogin(Refusals refusals, List<Member> dead) {
         var remedy = Remedy.of(List.of());
         for (var member : dead) {
             remedy = remedy.thenCommand("Remove " + member.where() + ".", BotCommand.remove(member.address()));
@@ -160,7 +160,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 remedy.thenByHand("Then `add member` prints the commands for a new host."));
     }
 
-    private static Optional<Refusal> unconfigured(PlanContext now, Refusals refusals, Address host) {
+    private static Optional<Refusal> refuseUnconfiguredHost(PlanContext now, Refusals refusals, Address host) {
         return now.seen().host(host).isPresent()
                 ? Optional.empty()
                 : Optional.of(refusals.no(

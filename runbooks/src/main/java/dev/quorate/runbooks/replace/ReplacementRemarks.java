@@ -19,15 +19,15 @@ final class ReplacementRemarks {
 
     static Remarks of(PlanContext now, Member failed, EtcdHost place) {
         var remarks = new Remarks.Builder();
-        if (MemberGuards.hasOtherData(now, failed)) {
-            remarks.addAll(otherData(now, failed));
+        if (ReplacementGuards.hasDivergentData(now, failed)) {
+            remarks.addAll(describeDivergentData(now, failed));
         }
         if (!now.health().healthy(failed)) {
-            remarks.add(cause(now.health(), failed, place.unit()));
+            remarks.add(describeCause(now.health(), failed, place.unit()));
         }
-        if (!MemberGuards.hasOtherData(now, failed)) {
+        if (!ReplacementGuards.hasDivergentData(now, failed)) {
             place.observedData()
-                    .flatMap(data -> starting(new Copies(now.seen(), now.health()), place, data))
+                    .flatMap(data -> adviseOnManualStart(new Copies(now.seen(), now.health()), place, data))
                     .ifPresent(remarks::add);
             DataGuards.unconfirmed(now, failed)
                     .ifPresent(doubt -> remarks.add(doubt + ". The old data is moved aside, not deleted."));
@@ -40,7 +40,7 @@ final class ReplacementRemarks {
         return remarks.build();
     }
 
-    private static Remarks otherData(PlanContext now, Member odd) {
+    private static Remarks describeDivergentData(PlanContext now, Member odd) {
         var remarks = new Remarks.Builder();
         if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
             remarks.add(different.words() + ".");
@@ -60,7 +60,7 @@ final class ReplacementRemarks {
 
     /// Says whether a manual start would be enough. An old copy of the data that was put back lacks entries that the
     /// member acknowledged. etcd relies on those, so it exits or loses writes.
-    private static Optional<String> starting(Copies copies, EtcdHost place, HostView.DataDirectory data) {
+    private static Optional<String> adviseOnManualStart(Copies copies, EtcdHost place, HostView.DataDirectory data) {
         if (copies.seen().holdsOutdatedLog(place.address())) {
             return Optional.of("The data on " + place.address() + " is from before a restore"
                     + data.database()
@@ -84,7 +84,7 @@ final class ReplacementRemarks {
                         + place.unit().name() + "` there may be enough" + (isConfirmed ? ", and costs nothing." : "."));
     }
 
-    private static String cause(ClusterHealth.Clear health, Member failed, HostView.UnitFacts unit) {
+    private static String describeCause(ClusterHealth.Clear health, Member failed, HostView.UnitFacts unit) {
         var why = health.health().get(failed.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
         return failed.peerUrls().getFirst().host() + " is down: " + why + ". " + unit.name() + " is "
                 + unit.activeState() + " (" + unit.subState() + ")"

@@ -25,20 +25,20 @@ import java.util.Optional;
 
 /// Replaces a member whose host runs a cluster of its own. That etcd is stopped first, because nothing else can be
 /// done while the endpoints answer as two clusters.
-record StrayReplacement(Ask ask, ClusterState seen, Stray stray) {
+record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
 
     /// Empty unless the request names such a member.
-    static Optional<Planned> of(Ask ask, ClusterState seen) {
+    static Optional<Planned> planIfStray(Ask ask, ClusterState seen) {
         return Stray.in(seen)
                 .filter(stray -> ask.target("X")
                         .in(stray.health(), new PlanContext(ask, stray.rest(), stray.health()).hostNames())
                         .equals(new Target.One(stray.member())))
-                .map(stray -> Plans.withQuorum(ask, stray.rest(), new StrayReplacement(ask, seen, stray)::plan));
+                .map(stray -> Plans.withQuorum(ask, stray.rest(), new StrayMemberPlanner(ask, seen, stray)::plan));
     }
 
     private Planned plan(PlanContext now) {
         var member = stray.member();
-        var refusals = MemberGuards.refusals(member);
+        var refusals = ReplacementGuards.refusalsFor(member);
         if (!stray.canRejoin()) {
             return refusals.no(
                     stray.host() + " runs a cluster of its own, and its data may be the one to keep. " + stray.words(),
@@ -47,7 +47,7 @@ record StrayReplacement(Ask ask, ClusterState seen, Stray stray) {
         var url = member.peerUrls().getFirst();
         return EtcdHost.at(stray.host(), stray.rest(), refusals, place -> {
             var guards = new HostGuards(refusals, stray.rest(), place);
-            return MemberGuards.refusal(now, member)
+            return ReplacementGuards.findRefusal(now, member)
                     .or(guards::unit)
                     .or(guards::directory)
                     .or(guards::space)

@@ -12,11 +12,11 @@ import dev.quorate.runbooks.steps.Refusals;
 import java.util.Optional;
 
 /// Refuses to rebuild a member on a host that is away or has no etcd any more, and names the ways that need neither.
-final class LostHost {
+final class LostHostGuard {
 
-    private LostHost() {}
+    private LostHostGuard() {}
 
-    static Optional<Refusal> refusal(PlanContext now, Refusals refusals, Member member) {
+    static Optional<Refusal> findRefusal(PlanContext now, Refusals refusals, Member member) {
         var at = member.address();
 
         return switch (now.seen().host(member.address()).orElse(null)) {
@@ -24,7 +24,7 @@ final class LostHost {
             when host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT ->
                 Optional.of(refusals.no(
                         "I cannot work on " + at + ": " + host.why() + ".",
-                        elsewhere(
+                        suggestOtherHost(
                                 now,
                                 at,
                                 host.instead() + " If it has a new address, put that into the cluster's `endpoints`.",
@@ -39,7 +39,7 @@ final class LostHost {
                                 ? Remedy.byHand("If the manifest was only moved, put it back.")
                                         .orCommand("After `kubeadm reset`, remove the member.", BotCommand.remove(at))
                                         .thenByHand("Then run `kubeadm join --control-plane` there.")
-                                : elsewhere(
+                                : suggestOtherHost(
                                         now,
                                         at,
                                         "Install the unit there without starting it, then ask again.",
@@ -48,7 +48,7 @@ final class LostHost {
         };
     }
 
-    private static Remedy elsewhere(PlanContext now, Address at, String repair, String ifLost) {
+    private static Remedy suggestOtherHost(PlanContext now, Address at, String repair, String ifLost) {
         return Spares.in(now.seen()).stream()
                 .findFirst()
                 .map(spare -> Remedy.byHand(repair)

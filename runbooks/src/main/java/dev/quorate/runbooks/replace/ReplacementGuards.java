@@ -20,38 +20,38 @@ import java.util.List;
 import java.util.Optional;
 
 /// The reasons in the cluster's state to refuse replacing a member.
-final class MemberGuards {
-    private MemberGuards() {}
+final class ReplacementGuards {
+    private ReplacementGuards() {}
 
-    static Optional<Refusal> refusal(PlanContext now, Member failed) {
+    static Optional<Refusal> findRefusal(PlanContext now, Member failed) {
         var health = now.health();
-        return alive(now, failed)
-                .or(() -> learner(failed))
-                .or(() -> leads(now.seen(), health, failed))
-                .or(() -> new SimplerRemedies(refusals(failed), now.seen()).ofCluster())
-                .or(() -> anotherInTrouble(health, failed))
-                .or(() -> new Learners(now, refusals(failed)).forgotten())
-                .or(() -> anotherWithOtherData(now, failed))
-                .or(() -> guarded(now, failed));
+        return refuseIfHealthy(now, failed)
+                .or(() -> refuseIfLearner(failed))
+                .or(() -> refuseIfStillLeader(now.seen(), health, failed))
+                .or(() -> new SimplerRemedies(refusalsFor(failed), now.seen()).ofCluster())
+                .or(() -> refuseIfAnotherIsDown(health, failed))
+                .or(() -> new Learners(now, refusalsFor(failed)).forgotten())
+                .or(() -> refuseIfAnotherDiverges(now, failed))
+                .or(() -> checkQuorumGuard(now, failed));
     }
 
     /// Whether the member is replaced because of its data: a majority holds the same data, and it is not part of that
     /// majority. A member that is down counts only if etcd reports corruption.
-    static boolean hasOtherData(PlanContext now, Member failed) {
+    static boolean hasDivergentData(PlanContext now, Member failed) {
         var health = now.health();
         return now.generation() == Generation.V3
                 && health.isOutsideMajority(failed.id())
                 && (health.healthy(failed) || health.isCorrupt());
     }
 
-    private static Optional<Refusal> alive(PlanContext now, Member failed) {
+    private static Optional<Refusal> refuseIfHealthy(PlanContext now, Member failed) {
         var health = now.health();
-        if (!health.healthy(failed) || hasOtherData(now, failed)) {
+        if (!health.healthy(failed) || hasDivergentData(now, failed)) {
             return Optional.empty();
         }
         if (DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
                 && different.odd().isEmpty()) {
-            return no(
+            return refuse(
                     failed, failed.where() + " answers and votes, but " + different.words() + ".", different.remedy());
         }
         var sick = health.voters().stream()
@@ -60,19 +60,19 @@ final class MemberGuards {
                 .toList();
         var why = failed.where() + " answers and votes. Replacing it would take a healthy voter out of the cluster.";
         if (!sick.isEmpty()) {
-            return no(
+            return refuse(
                     failed,
                     why + " The one in trouble is " + String.join(", ", sick) + ".",
                     Remedy.diagnose(new Address(sick.getFirst())));
         }
         return DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
-                ? no(failed, why + " But " + different.words() + ".", different.remedy())
-                : no(failed, why, Remedy.byHand("Every voter is healthy. Ask `health` to see them."));
+                ? refuse(failed, why + " But " + different.words() + ".", different.remedy())
+                : refuse(failed, why, Remedy.byHand("Every voter is healthy. Ask `health` to see them."));
     }
 
-    private static Optional<Refusal> learner(Member failed) {
+    private static Optional<Refusal> refuseIfLearner(Member failed) {
         return failed.learner()
-                ? no(
+                ? refuse(
                         failed,
                         failed.where() + " is a learner, and I only replace voters.",
                         Remedy.ofCommand("If it answers, promote it.", BotCommand.promote(failed.address()))
@@ -81,10 +81,10 @@ final class MemberGuards {
     }
 
     /// If the others still follow the member, it is alive, and the fault is between it and the bot.
-    private static Optional<Refusal> leads(ClusterState seen, ClusterHealth.Clear health, Member failed) {
+    private static Optional<Refusal> refuseIfStillLeader(ClusterState seen, ClusterHealth.Clear health, Member failed) {
         return failed.id().equals(health.leader())
                         && seen.answeringAs(failed.id()).isEmpty()
-                ? no(
+                ? refuse(
                         failed,
                         failed.where() + " does not answer me, yet the others still follow it as their leader.",
                         Remedy.beforeAskingAgain("Check the network between my host and " + failed.where()
@@ -92,7 +92,7 @@ final class MemberGuards {
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> anotherInTrouble(ClusterHealth.Clear health, Member failed) {
+    private static Optional<Refusal> refuseIfAnotherIsDown(ClusterHealth.Clear health, Member failed) {
         var others = health.voters().stream()
                 .filter(member -> !member.id().equals(failed.id()))
                 .filter(member -> !health.healthy(member))
@@ -102,7 +102,7 @@ final class MemberGuards {
         }
         var other = others.getFirst();
         var why = health.health().get(other.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
-        return no(
+        return refuse(
                 failed,
                 "Another voter is in trouble too: " + other.where() + ", " + why + ". Only "
                         + health.quorum().tally() + ", and etcd adds no member while two voters are down.",
@@ -118,12 +118,12 @@ final class MemberGuards {
                                 BotCommand.remove(other.address())));
     }
 
-    private static Optional<Refusal> anotherWithOtherData(PlanContext now, Member failed) {
+    private static Optional<Refusal> refuseIfAnotherDiverges(PlanContext now, Member failed) {
         return now.health().healthyVoters().stream()
                 .filter(other -> !other.id().equals(failed.id()))
                 .filter(other -> now.health().isOutsideMajority(other.id()))
                 .findFirst()
-                .flatMap(other -> no(
+                .flatMap(other -> refuse(
                         failed,
                         other.where() + " also holds different data from the majority.",
                         Remedy.byHand("Stop etcd on " + other.where() + ".")
@@ -131,15 +131,15 @@ final class MemberGuards {
                                 .thenAskAgain()));
     }
 
-    private static Optional<Refusal> guarded(PlanContext now, Member failed) {
+    private static Optional<Refusal> checkQuorumGuard(PlanContext now, Member failed) {
         var health = now.health();
         var url = failed.peerUrls().getFirst();
         var moving = failed.id().equals(health.leader());
         var removal = moving
                 ? Optional.<Refusal>empty()
-                : refusals(failed).checkChange(new Change.RemoveMember(failed.id()), health, url);
+                : refusalsFor(failed).checkChange(new Change.RemoveMember(failed.id()), health, url);
         return removal.or(() -> objectionToRejoin(now, failed, url)
-                .flatMap(objection -> no(
+                .flatMap(objection -> refuse(
                         failed,
                         "A new member could not join in its place. " + objection.why(),
                         Remedy.ofCommand(
@@ -151,14 +151,14 @@ final class MemberGuards {
     /// Checks that the successor could be added. Otherwise the member is not removed.
     private static Optional<Guard.Objection> objectionToRejoin(PlanContext now, Member failed, Url url) {
         var left = now.health().without(failed.id());
-        return Guard.objection(now.adding(url), hasOtherData(now, failed) ? left.disarmed() : left, url);
+        return Guard.objection(now.adding(url), hasDivergentData(now, failed) ? left.disarmed() : left, url);
     }
 
-    private static Optional<Refusal> no(Member member, String why, Remedy remedy) {
-        return Optional.of(refusals(member).no(why, remedy));
+    private static Optional<Refusal> refuse(Member member, String why, Remedy remedy) {
+        return Optional.of(refusalsFor(member).no(why, remedy));
     }
 
-    static Refusals refusals(Member member) {
+    static Refusals refusalsFor(Member member) {
         return new Refusals("I did not plan to replace " + member.where() + ".");
     }
 }

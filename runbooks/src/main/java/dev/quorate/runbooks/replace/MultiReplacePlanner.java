@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /// the failure tolerance, and etcd refuses an add while one is listed. Then the hosts join one at a time.
 ///
 /// - `hosts`: where the successors run. A dead member's own host is reused; its other hosts are retired
-record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Address> hosts) {
+record MultiReplacePlanner(PlanContext now, Refusals refusals, List<Member> dead, List<Address> hosts) {
 
     /// A voter that never started blocks every other change.
     static List<Member> inOrderOfRemoval(List<Member> dead) {
@@ -57,38 +57,38 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
         return new Leftovers(now.ask(), now.seen())
                 .plan(touched, Arithmetic.of(now.health()))
                 .or(() -> dead.stream()
-                        .flatMap(member -> cannotRetire(member).stream())
+                        .flatMap(member -> checkRetirement(member).stream())
                         .findFirst())
-                .orElseGet(() -> turns.plan(this::joining, joinings -> plan(turns, joinings)));
+                .orElseGet(() -> turns.plan(this::planJoin, joinings -> plan(turns, joinings)));
     }
 
-    private Planned joining(PlanContext later, Address host, Function<Joining, Planned> next) {
-        return formerlyOn(host)
-                .map(member -> inPlace(later, member, next))
+    private Planned planJoin(PlanContext later, Address host, Function<Joining, Planned> next) {
+        return deadMemberOn(host)
+                .map(member -> planOnOwnHost(later, member, next))
                 .orElseGet(() -> new JoiningHost(later, refusals, host).joining(Optional.empty(), next));
     }
 
-    private Planned inPlace(PlanContext later, Member member, Function<Joining, Planned> next) {
+    private Planned planOnOwnHost(PlanContext later, Member member, Function<Joining, Planned> next) {
         var url = member.peerUrls().getFirst();
-        return LostHost.refusal(now, refusals, member)
+        return LostHostGuard.findRefusal(now, refusals, member)
                 .or(() -> refusals.checkChange(later.adding(url), later.health(), url))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> EtcdHost.at(
                         url.address(),
                         now.seen(),
                         refusals,
-                        place -> ReplaceMember.unfit(now, member, place, refusals)
+                        place -> ReplaceMember.checkHost(now, member, place, refusals)
                                 .<Planned>map(refusal -> refusal)
                                 .orElseGet(() -> Plans.joining(
                                         later, refusals, place, later.health().members(), url, next))));
     }
 
-    private Optional<Member> formerlyOn(Address host) {
+    private Optional<Member> deadMemberOn(Address host) {
         return dead.stream().filter(member -> member.address().equals(host)).findFirst();
     }
 
     /// Returns the old host of a member that moves, if it can be worked on and holds the member's data or none.
-    private Optional<EtcdHost> retired(Member member) {
+    private Optional<EtcdHost> findHostToRetire(Member member) {
         return now.seen()
                 .host(member.address())
                 .flatMap(EtcdHost::of)
@@ -99,55 +99,59 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
                 .filter(_ -> !RemoveMember.sharesItsHost(now, member));
     }
 
-    private Optional<Refusal> cannotRetire(Member member) {
+    private Optional<Refusal> checkRetirement(Member member) {
         if (now.seen().facts(member.address()).map(HostView.Facts::owner).orElse(null)
                 instanceof HostView.Foreign(var manager)) {
             return Optional.of(refusals.foreign(member.address(), manager));
         }
-        return retired(member)
+        return findHostToRetire(member)
                 .flatMap(place -> new HostGuards(refusals, now.seen(), place).checkMember(member, now.health()));
     }
 
     private Plan plan(JoiningInTurn turns, List<Joining> joinings) {
         var steps = new ArrayList<>(List.of(now.backup()));
-        steps.addAll(leaving(joinings));
+        steps.addAll(removalSteps(joinings));
         steps.addAll(turns.steps(
                 joinings,
-                joining -> formerlyOn(joining.place().address()).isEmpty()
+                joining -> deadMemberOn(joining.place().address()).isEmpty()
                         ? joining.toVoterAsNewcomer()
                         : joining.toVoterInItsPlace()));
         var places = Stream.concat(
-                joinings.stream().map(Joining::place), dead.stream().flatMap(member -> retired(member).stream()));
+                joinings.stream().map(Joining::place),
+                dead.stream().flatMap(member -> findHostToRetire(member).stream()));
         return now.plan(title(), places.map(EtcdHost::focus).toList(), remarks(), steps);
     }
 
     /// Every reused host is stopped and compared before the first removal, so that a surprise on the second one comes
     /// while nothing is lost.
-    private List<Step> leaving(List<Joining> joinings) {
+    private List<Step> removalSteps(List<Joining> joinings) {
         var steps = new ArrayList<Step>();
-        joinings.forEach(joining -> formerlyOn(joining.place().address())
+        joinings.forEach(joining -> deadMemberOn(joining.place().address())
                 .ifPresent(member -> steps.add(joining.fence(new ClusterCheck.StillDown(member.id())))));
         var order = inOrderOfRemoval(dead);
         order.stream()
                 .skip(1)
                 .forEach(member -> steps.add(VerifySteps.that(
-                        now.ask(), "Verify that " + member.where() + " can be removed too", expendable(member), 30)));
-        order.forEach(
-                member -> steps.addAll(new MemberRemoval(now, member, retired(member)).removing(expendable(member))));
+                        now.ask(),
+                        "Verify that " + member.where() + " can be removed too",
+                        removableCheck(member),
+                        30)));
+        order.forEach(member -> steps.addAll(
+                new MemberRemoval(now, member, findHostToRetire(member)).removing(removableCheck(member))));
         return steps;
     }
 
     /// The log of etcd 2 cannot be read until its unit is stopped, and a retired one is stopped after the removal.
-    private Check expendable(Member member) {
-        var isReadable =
-                hosts.contains(member.address()) || (retired(member).isPresent() && now.generation() == Generation.V3);
+    private Check removableCheck(Member member) {
+        var isReadable = hosts.contains(member.address())
+                || (findHostToRetire(member).isPresent() && now.generation() == Generation.V3);
         return isReadable
                 ? new DataCheck.DownWithoutMore(member.id(), member.address())
                 : new ClusterCheck.StillDown(member.id());
     }
 
     private String title() {
-        var isInPlace = hosts.stream().allMatch(host -> formerlyOn(host).isPresent());
+        var isInPlace = hosts.stream().allMatch(host -> deadMemberOn(host).isPresent());
         return "replace member " + dead.stream().map(Member::where).collect(Collectors.joining(","))
                 + (isInPlace
                         ? ""
@@ -162,13 +166,13 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
                 remarks.add(member.where() + " is down: " + why + ".");
             }
             DataGuards.unconfirmed(now, member).ifPresent(doubt -> remarks.add(doubt + "."));
-            if (!hosts.contains(member.address()) && retired(member).isEmpty()) {
+            if (!hosts.contains(member.address()) && findHostToRetire(member).isEmpty()) {
                 remarks.add("I cannot stop etcd on " + member.where()
                         + " or compare its data. If that host returns, the cluster rejects its old member.");
             }
         }
         var newcomers = hosts.stream()
-                .filter(host -> formerlyOn(host).isEmpty())
+                .filter(host -> deadMemberOn(host).isEmpty())
                 .map(Address::value)
                 .toList();
         if (!newcomers.isEmpty()) {
