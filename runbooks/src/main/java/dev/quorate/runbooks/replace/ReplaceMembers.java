@@ -113,7 +113,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
             return Optional.of(refusals.no(
                     at + " does not answer me, but the others follow it as their leader.", Remedy.diagnose(at)));
         }
-        return member.started() && !RemoveMember.mayHaveBeenAsked(now, member)
+        return member.started() && !RemoveMember.mayHaveEndpoint(now, member)
                 ? Optional.of(refusals.no(
                         "No endpoint in my configuration is at " + at + ", so it may be alive.",
                         Remedy.beforeAskingAgain(

@@ -61,7 +61,7 @@ public final class RemoveMember extends BuiltInRunbook {
                 .keeps(member.address())
                 .or(() -> BlockingFindings.findDefrag(member.address(), now.seen())
                         .map(refusals::forCause))
-                .or(() -> guarded(now, refusals, member))
+                .or(() -> checkQuorumGuard(now, refusals, member))
                 .or(() ->
                         now.health().healthy(member) ? new DataGuards(refusals, now).unlike(member) : Optional.empty())
                 .<Planned>map(refusal -> refusal)
@@ -77,22 +77,22 @@ public final class RemoveMember extends BuiltInRunbook {
                 .host(at)
                 .flatMap(EtcdHost::of)
                 .filter(_ -> !sharesItsHost(now, member))
-                .map(place -> onHost(now, refusals, member, place))
-                .orElseGet(() -> withoutHost(now, refusals, member));
+                .map(place -> planOnHost(now, refusals, member, place))
+                .orElseGet(() -> planWithoutHost(now, refusals, member));
     }
 
-    private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, Member member) {
+    private static Optional<Refusal> checkQuorumGuard(PlanContext now, Refusals refusals, Member member) {
         if (member.voter() && now.health().voters().size() == 1) {
             return Optional.of(refusals.no(
                     member.where() + " is the only voter.",
                     "A cluster needs at least one voter. To shut it down, stop etcd there."));
         }
         if (!now.leads(member)) {
-            return guarded(now.health(), refusals, member);
+            return checkQuorumGuard(now.health(), refusals, member);
         }
         return now.nextLeader(member)
-                .map(heir -> stop(now, refusals, member)
-                        .or(() -> guarded(now.health().ledBy(heir.id()), refusals, member)))
+                .map(heir -> checkLeaderStop(now, refusals, member)
+                        .or(() -> checkQuorumGuard(now.health().ledBy(heir.id()), refusals, member)))
                 .orElseGet(() -> Optional.of(refusals.no(
                         member.where() + " is the leader, and no other voter can take over.",
                         "Bring back another voter first.")));
@@ -100,7 +100,7 @@ public final class RemoveMember extends BuiltInRunbook {
 
     /// If leadership cannot be moved, the leader is stopped before its removal, so the cluster must be able to spare
     /// it.
-    private static Optional<Refusal> stop(PlanContext now, Refusals refusals, Member member) {
+    private static Optional<Refusal> checkLeaderStop(PlanContext now, Refusals refusals, Member member) {
         return now.generation() == Generation.V2
                 ? Guard.objection(
                                 new Change.Stop(member.id()),
@@ -114,20 +114,20 @@ public final class RemoveMember extends BuiltInRunbook {
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> guarded(ClusterHealth.Clear health, Refusals refusals, Member member) {
+    private static Optional<Refusal> checkQuorumGuard(ClusterHealth.Clear health, Refusals refusals, Member member) {
         return refusals.checkChange(
                 new Change.RemoveMember(member.id()), health, member.peerUrls().getFirst());
     }
 
-    private static Planned onHost(PlanContext now, Refusals refusals, Member member, EtcdHost place) {
+    private static Planned planOnHost(PlanContext now, Refusals refusals, Member member, EtcdHost place) {
         var guards = new HostGuards(refusals, now.seen(), place);
         return Leftovers.orElse(
                 now,
                 place.address(),
                 () -> guards.checkMember(member, now.health())
                         .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> isElsewhere(guards, member)
-                                ? withoutHost(now, refusals, member)
+                        .orElseGet(() -> runsInAnotherUnit(guards, member)
+                                ? planWithoutHost(now, refusals, member)
                                 : plan(now, member, Optional.of(place))));
     }
 
@@ -142,11 +142,11 @@ public final class RemoveMember extends BuiltInRunbook {
     }
 
     /// Whether a unit other than the one found runs the member. One that never started may just have wrong settings.
-    private static boolean isElsewhere(HostGuards guards, Member member) {
+    private static boolean runsInAnotherUnit(HostGuards guards, Member member) {
         return member.started() && guards.runs(member.peerUrls().getFirst()).isPresent();
     }
 
-    private static Planned withoutHost(PlanContext now, Refusals refusals, Member member) {
+    private static Planned planWithoutHost(PlanContext now, Refusals refusals, Member member) {
         if (now.health().healthy(member)) {
             return ByHand.of(now.seen(), refusals)
                     .map(hands -> hands.remove(now, member))
@@ -157,7 +157,7 @@ public final class RemoveMember extends BuiltInRunbook {
                             Remedy.beforeAskingAgain(
                                     "Make its host reachable for me (see `health`), or stop etcd there.")));
         }
-        return member.started() && !mayHaveBeenAsked(now, member)
+        return member.started() && !mayHaveEndpoint(now, member)
                 ? refusals.no(
                         "No endpoint in my configuration is at " + member.where()
                                 + ". So I cannot ask that member, and it may be alive.",
@@ -167,7 +167,7 @@ public final class RemoveMember extends BuiltInRunbook {
     }
 
     /// A silent endpoint that belongs to no other member counts too. The member list may know it by another name.
-    public static boolean mayHaveBeenAsked(PlanContext now, Member member) {
+    public static boolean mayHaveEndpoint(PlanContext now, Member member) {
         return now.seen().asked(member)
                 || now.seen().endpoints().stream()
                         .filter(EndpointView.Silent.class::isInstance)
@@ -182,7 +182,7 @@ public final class RemoveMember extends BuiltInRunbook {
             steps.add(
                     VerifySteps.sameData(now.ask(), now.health().healthyVoters().size()));
         }
-        steps.addAll(leaving(now, member, place));
+        steps.addAll(removalSteps(now, member, place));
         steps.add(now.verifyWithout(member));
         return now.plan(
                 "remove member " + member.where() + " from " + now.ask().cluster(),
@@ -191,19 +191,20 @@ public final class RemoveMember extends BuiltInRunbook {
                 steps);
     }
 
-    private static List<Step> leaving(PlanContext now, Member member, Optional<EtcdHost> place) {
+    private static List<Step> removalSteps(PlanContext now, Member member, Optional<EtcdHost> place) {
         var retiring = new MemberRemoval(now, member, place);
-        var asApproved = now.health().healthy(member) ? stillLess(now, member) : stillDown(now, member, place);
+        var asApproved =
+                now.health().healthy(member) ? stillBehindCheck(now, member) : stillDownCheck(now, member, place);
         return now.mayLead(member) ? retiring.removingLeader(asApproved) : retiring.removing(asApproved);
     }
 
-    private static Check stillLess(PlanContext now, Member member) {
+    private static Check stillBehindCheck(PlanContext now, Member member) {
         return DataGuards.hasLess(now, member) ? new DataCheck.OutsideMajority(member.id()) : new Check.Anything();
     }
 
     /// Compares the host's data once more, if the host can be inspected. Not for etcd 2: its log cannot be read
     /// while in use, and its unit is stopped only after the removal.
-    private static Check stillDown(PlanContext now, Member member, Optional<EtcdHost> place) {
+    private static Check stillDownCheck(PlanContext now, Member member, Optional<EtcdHost> place) {
         return place.filter(_ -> member.started() && now.generation() == Generation.V3)
                 .<Check>map(host -> new DataCheck.DownWithoutMore(member.id(), host.address()))
                 .orElseGet(() -> new ClusterCheck.StillDown(member.id()));
