@@ -11,7 +11,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class Defragment extends BuiltInRunbook {
 
     /// Plans for those of these voters that are worth it.
     static Planned plan(PlanContext now, String title, List<Member> voters) {
-        var refusals = new Refusals("I did not plan to " + title + ".");
+        var refusals = new RefusalFactory("I did not plan to " + title + ".");
         var asked = MemberDatabase.ofVoters(now.seen(), now.health()).stream()
                 .filter(one -> voters.contains(one.member()))
                 .toList();
@@ -71,16 +71,16 @@ public final class Defragment extends BuiltInRunbook {
                 });
     }
 
-    private static Optional<Refusal> refuseIfUnsafe(PlanContext now, Refusals refusals) {
+    private static Optional<Refusal> refuseIfUnsafe(PlanContext now, RefusalFactory refusals) {
         var health = now.health();
         if (health.isFull()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "A database has reached its quota (alarm NOSPACE). A defragmentation alone does not end that.",
                     Remedy.ofCommand(
                             "It also needs a compaction, and the alarm must be disarmed.", BotCommand.FREE_SPACE)));
         }
         if (health.quorum().failureTolerance() < 1) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "A member does not answer while it defragments, and the cluster cannot spare one: "
                             + health.quorum().tally() + ".",
                     health.quorum().healthy() < health.quorum().voters()

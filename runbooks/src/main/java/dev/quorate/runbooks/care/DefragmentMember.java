@@ -8,7 +8,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Set;
 
@@ -35,15 +35,15 @@ public final class DefragmentMember extends BuiltInRunbook {
 
     private static Planned planFor(PlanContext now, Member member) {
         var at = member.address();
-        var refusals = new Refusals("I did not plan to defragment " + at + ".");
+        var refusals = new RefusalFactory("I did not plan to defragment " + at + ".");
         if (member.learner()) {
-            return refusals.no(
+            return refusals.refuse(
                     at + " is a learner, and etcd defragments only voters.",
                     "Ask again once it is a voter. `members` shows its role.");
         }
         return now.health().healthy(member)
                 ? Defragment.plan(
                         now, "defragment member " + at + " in " + now.ask().cluster(), List.of(member))
-                : refusals.no(at + " is not healthy.", Remedy.diagnose(at));
+                : refusals.refuse(at + " is not healthy.", Remedy.diagnose(at));
     }
 }

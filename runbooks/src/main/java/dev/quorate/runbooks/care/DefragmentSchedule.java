@@ -25,9 +25,9 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +56,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
     }
 
     static DefragmentSchedule of(PlanContext now, List<MemberDatabase> members, ToLongFunction<MemberDatabase> copied) {
-        var order = Comparator.comparing((MemberDatabase one) -> now.leads(one.member()))
+        var order = Comparator.comparing((MemberDatabase one) -> now.isLeader(one.member()))
                 .thenComparing(MemberDatabase::where);
         return new DefragmentSchedule(
                 now,
@@ -74,17 +74,17 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
 
     /// Makes the plan unless something forbids every defragmentation.
     static Planned planIfAllowed(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
-        var refusals = Refusals.nothingFor(ask);
+        var refusals = RefusalFactory.forRequest(ask);
         var blocked = BlockedMember.endpoints(seen);
         if (!blocked.isEmpty()) {
-            return refusals.no(
+            return refusals.refuse(
                     blocked.getFirst().host() + " is being defragmented, and I never block two members at once.",
                     Remedy.beforeAskingAgain("Wait until it answers again, and do not restart it."));
         }
         if (seen.health() instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
-            return refusals.no("etcd 2 has no database file.", "There is nothing to do.");
+            return refusals.refuse("etcd 2 has no database file.", "There is nothing to do.");
         }
-        return Plans.withQuorum(
+        return PlanPipeline.planWithQuorum(
                 ask,
                 seen,
                 now -> refuseCorruptOrBlocked(now, refusals)
@@ -92,26 +92,26 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                         .orElseGet(() -> plan.apply(now)));
     }
 
-    private static Optional<Refusal> refuseCorruptOrBlocked(PlanContext now, Refusals refusals) {
+    private static Optional<Refusal> refuseCorruptOrBlocked(PlanContext now, RefusalFactory refusals) {
         if (now.health().isCorrupt()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "The alarm CORRUPT is raised. No database should be rewritten before it is known which one is"
                             + " right.",
                     Remedy.diagnose()));
         }
         return BlockedMember.in(now.seen(), now.health()).stream()
                 .findFirst()
-                .map(blocked -> refusals.no(
+                .map(blocked -> refusals.refuse(
                         blocked.words() + ". I never block two members at once.",
                         "Ask again when it answers. If it stays silent, ask "
                                 + BotCommand.diagnose(blocked.member().address()) + "."));
     }
 
-    static Refusal refuseTooLittleGain(Refusals refusals, List<MemberDatabase> asked) {
+    static Refusal refuseTooLittleGain(RefusalFactory refusals, List<MemberDatabase> asked) {
         var best = asked.stream()
                 .max(Comparator.comparingLong(MemberDatabase::freeBytes))
                 .orElseThrow();
-        return refusals.no(
+        return refusals.refuse(
                 "It is not worth a pause: " + best.where() + " would free " + Amounts.bytes(best.freeBytes()) + " of "
                         + Amounts.bytes(best.fileBytes()) + (asked.size() > 1 ? ", and no member more." : "."),
                 "Ask `space` to see what fills the database.");
@@ -126,7 +126,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
     }
 
     /// Where sizes are only upper bounds, the checks before each step decide instead.
-    Optional<Refusal> findRefusal(Refusals refusals) {
+    Optional<Refusal> findRefusal(RefusalFactory refusals) {
         return all.stream()
                 .flatMap(one -> checkDiskSpace(one, refusals)
                         .or(() -> checkLivenessLimit(one, refusals))
@@ -135,12 +135,12 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .findFirst();
     }
 
-    private Optional<Refusal> checkDiskSpace(MemberPause one, Refusals refusals) {
+    private Optional<Refusal> checkDiskSpace(MemberPause one, RefusalFactory refusals) {
         var needed = MemberDatabase.diskNeededFor(areSure ? one.bytes() : 0);
         return one.of()
                 .diskBytes()
                 .filter(free -> free < needed)
-                .map(free -> refusals.no(
+                .map(free -> refusals.refuse(
                         "The data disk of " + one.of().where() + " has " + Amounts.bytes(free)
                                 + " free. etcd writes a new file" + " before it deletes the old one, and needs "
                                 + (areSure ? "" : "more than ") + Amounts.bytes(needed) + " for that.",
@@ -148,11 +148,11 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                                 "Make room on that disk, but delete nothing in etcd's `member` directory.")));
     }
 
-    private Optional<Refusal> checkLivenessLimit(MemberPause one, Refusals refusals) {
+    private Optional<Refusal> checkLivenessLimit(MemberPause one, RefusalFactory refusals) {
         return one.of()
                 .findExceededLimit(one.duration())
                 .filter(_ -> areSure)
-                .map(limit -> refusals.no(
+                .map(limit -> refusals.refuse(
                         one.of().where() + " would not answer for about " + Amounts.seconds(one.duration())
                                 + ", or twice as long on a slow disk. " + limit.describe() + ".",
                         "Work on one member at a time, while all others are healthy. "
@@ -178,12 +178,12 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
     }
 
     /// Refuses a release that can damage its data in a defragmentation, unless writes are refused already.
-    private Optional<Refusal> checkEtcdVersion(MemberPause one, Refusals refusals) {
+    private Optional<Refusal> checkEtcdVersion(MemberPause one, RefusalFactory refusals) {
         var row = VersionEffect.DEFRAG_CRASH_PARTS_REVISIONS;
         var version = one.of().version();
         return Optional.of(version)
                 .filter(_ -> row.in(version) && !now.health().isFull())
-                .map(_ -> refusals.no(
+                .map(_ -> refusals.refuse(
                         "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
                         Remedy.beforeAskingAgain("First install the newest " + version.major() + "." + version.minor()
                                 + ", one member at a time.")));
@@ -194,7 +194,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         for (var one : all) {
             var member = one.of().member();
             var heir = chooseNextLeader(member);
-            if (now.leads(member) && heir.isPresent()) {
+            if (now.isLeader(member) && heir.isPresent()) {
                 steps.add(now.handOverLead(member, heir.get(), new ClusterCheck.LedByAnother(member.id())));
             }
             steps.add(new Step(
@@ -252,7 +252,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                     .ifPresent(version -> remarks.add("WARNING: " + row.words(version) + "."));
         }
         members().stream()
-                .filter(one -> now.leads(one.member())
+                .filter(one -> now.isLeader(one.member())
                         && now.health().quorum().healthy() > 1
                         && chooseNextLeader(one.member()).isEmpty())
                 .forEach(one -> remarks.add(

@@ -19,7 +19,7 @@ import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ final class FreeSpacePlanner {
 
     private final PlanContext now;
     private final ClusterHealth.Clear health;
-    private final Refusals refusals;
+    private final RefusalFactory refusals;
     private final List<MemberDatabase> voters;
     private final Optional<Usage.Read> usage;
 
@@ -45,7 +45,8 @@ final class FreeSpacePlanner {
     FreeSpacePlanner(PlanContext now) {
         this.now = now;
         health = now.health();
-        refusals = new Refusals("I did not plan to free space in " + now.ask().cluster() + ".");
+        refusals = new RefusalFactory(
+                "I did not plan to free space in " + now.ask().cluster() + ".");
         voters = MemberDatabase.ofVoters(now.seen(), health);
         usage = voters.stream()
                 .flatMap(one -> one.usage().stream())
@@ -95,7 +96,7 @@ final class FreeSpacePlanner {
                 .flatMap(read -> voters.stream()
                         .filter(one -> one.fills(read.leastBytes(), FULL_PERCENT))
                         .findFirst()
-                        .map(one -> refusals.no(
+                        .map(one -> refusals.refuse(
                                 "Live keys take " + Amounts.bytes(read.leastBytes())
                                         + ", and the quota of "
                                         + one.where() + " is "
@@ -113,7 +114,7 @@ final class FreeSpacePlanner {
                 .flatMap(learner -> MemberDatabase.of(now.seen(), learner).stream())
                 .filter(one -> health.isFull() && one.fills(one.fileBytes(), FULL_PERCENT))
                 .findFirst()
-                .map(one -> refusals.no(
+                .map(one -> refusals.refuse(
                         "The database of the learner " + one.where() + " is full too, and etcd defragments only voters."
                                 + " It would raise the alarm again.",
                         Remedy.ofCommand(
@@ -126,7 +127,7 @@ final class FreeSpacePlanner {
         var fullest = voters.stream()
                 .max(Comparator.comparingLong(MemberDatabase::fileBytes))
                 .orElseThrow();
-        return refusals.no(
+        return refusals.refuse(
                 "It would free only " + Amounts.bytes(fullest.fileBytes() - bytesToCopy(fullest)) + " of "
                         + Amounts.bytes(fullest.fileBytes()) + ", and no alarm is raised."
                         + explainNoCompaction().map(" "::concat).orElse(""),
@@ -217,7 +218,7 @@ final class FreeSpacePlanner {
                 new SpaceCheck.Disarmed(),
                 new Undo.NotNeeded(),
                 30));
-        steps.add(VerifySteps.that(
+        steps.add(VerifySteps.waitUntil(
                 now.ask(), "Verify that a write succeeds", new SpaceCheck.TakesWrites(voters.size()), 60));
         return steps;
     }

@@ -17,12 +17,12 @@ import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.SimplerRemedies;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,26 +39,26 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
     }
 
     /// Returns why this member must not be stopped: it might not start again.
-    Optional<Refusal> findRefusal(Refusals refusals) {
+    Optional<Refusal> findRefusal(RefusalFactory refusals) {
         var guards = new HostGuards(refusals, now.seen(), place);
-        return new SimplerRemedies(refusals, now.seen())
-                .onHost(place)
-                .or(guards::unit)
+        return new RootCauseGuards(refusals, now.seen())
+                .checkHost(place)
+                .or(guards::checkUnit)
                 .or(() -> BlockingFindings.findForRestart(place.address(), now.seen())
                         .map(refusals::forCause))
-                .or(guards::directory)
-                .or(() -> guards.logOf(member.id(), now.health().id()));
+                .or(guards::checkDataDirectory)
+                .or(() -> guards.checkLogOwner(member.id(), now.health().id()));
     }
 
     /// Refuses because another member is down. Where its cause is known, its cure replaces `otherwise`.
-    static Refusal refuseWhileOneIsDown(PlanContext now, Refusals refusals, String why, Remedy otherwise) {
+    static Refusal refuseWhileOneIsDown(PlanContext now, RefusalFactory refusals, String why, Remedy otherwise) {
         return Findings.detect(now.seen()).stream()
                 .filter(found -> found.matters() && !found.cures().isEmpty())
                 .filter(found -> now.health().voters().stream()
                         .anyMatch(voter -> !now.health().healthy(voter) && found.isOn(voter.address())))
                 .findFirst()
-                .map(cause -> refusals.no(why + " " + cause.summary(), Remedy.of(cause.cures())))
-                .orElseGet(() -> refusals.no(why, otherwise));
+                .map(cause -> refusals.refuse(why + " " + cause.summary(), Remedy.of(cause.cures())))
+                .orElseGet(() -> refusals.refuse(why, otherwise));
     }
 
     /// Describes what the preflight check of the next start could not find out.
@@ -100,7 +100,7 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
                         ? startStep(now, member, place)
                                 .finishingUpgrade(versionChange().orElseThrow().to())
                         : startStep(now, member, place),
-                VerifySteps.that(
+                VerifySteps.waitUntil(
                         now.ask(),
                         "Wait until " + at + " has caught up",
                         new RestartCheck.Steady(member.id(), version),
@@ -112,7 +112,7 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
         var url = member.peerUrls().getFirst();
         var holdsLog = new HostCheck.HoldsLog(
                 at,
-                place.data(),
+                place.dataDirectory(),
                 new HostView.WalIdentity(member.id(), now.health().id()));
         var answers = new ClusterCheck.Answers(at, place.unit().name(), url);
         var waitSeconds = place.unit().isPod() ? POD_START_SECONDS : START_SECONDS;

@@ -15,18 +15,18 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.guards.DataLossGuards;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.HostWarnings;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.SimplerRemedies;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -45,27 +45,27 @@ public final class RestartMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> now.planForTarget(RestartMember::planFor));
+        return PlanPipeline.planWithQuorum(ask, seen, now -> now.planForTarget(RestartMember::planFor));
     }
 
     private static Planned planFor(PlanContext now, Member member) {
-        var refusals = new Refusals("I did not plan to restart " + member.where() + ".");
+        var refusals = new RefusalFactory("I did not plan to restart " + member.where() + ".");
         var url = member.peerUrls().getFirst();
-        return new DataGuards(refusals, now)
-                .keeps(url.address())
+        return new DataLossGuards(refusals, now)
+                .refuseIfUniqueData(url.address())
                 .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .filter(objection -> now.health().healthy(member) && objection.reason() != Guard.Reason.LEADER)
                         .map(objection ->
                                 MemberRestart.refuseWhileOneIsDown(now, refusals, objection.why(), objection.remedy())))
-                .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(member)))
+                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMember(member)))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Leftovers.planOnCleanHost(
+                .orElseGet(() -> LeftoverCleanupPlanner.planOnCleanHost(
                         now, url.address(), refusals, place -> planOnHost(now, member, place, refusals)));
     }
 
-    private static Planned planOnHost(PlanContext now, Member member, EtcdHost place, Refusals refusals) {
+    private static Planned planOnHost(PlanContext now, Member member, EtcdHost place, RefusalFactory refusals) {
         if (now.seen().holdsOutdatedLog(place.address())) {
-            return refusals.no(
+            return refusals.refuse(
                     place.address() + " holds data from before a restore. It can never rejoin with that.",
                     Remedy.ofCommand("A replacement sets that data aside.", BotCommand.replace(place.address())));
         }
@@ -75,8 +75,8 @@ public final class RestartMember extends BuiltInRunbook {
                     .<Planned>map(refusal -> refusal)
                     .orElseGet(() -> planWhileUp(now, restart));
         }
-        return new SimplerRemedies(refusals, now.seen())
-                .onHost(place)
+        return new RootCauseGuards(refusals, now.seen())
+                .checkHost(place)
                 .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(member, now.health()))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> hasIntactData(place)
@@ -85,7 +85,7 @@ public final class RestartMember extends BuiltInRunbook {
                                 List.of(place.focus()),
                                 remarks(now, member),
                                 stepsWhileDown(now, member, place))
-                        : refusals.no(
+                        : refusals.refuse(
                                 "The data on " + member.where()
                                         + " is gone, damaged or an older copy. Starting etcd like that can lose"
                                         + " acknowledged writes.",
@@ -102,7 +102,7 @@ public final class RestartMember extends BuiltInRunbook {
         var ends = upgrade.becomesFinalWith(restart);
         var steps = new ArrayList<Step>();
         if (ends) {
-            steps.add(now.backup());
+            steps.add(now.snapshotStep());
         }
         if (now.mayLead(member) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(member));
@@ -118,27 +118,28 @@ public final class RestartMember extends BuiltInRunbook {
     }
 
     private static List<String> remarks(PlanContext now, Member member) {
-        var doubt = DataGuards.unconfirmed(now, member).map(words -> words + ". This start may then overwrite them.");
+        var doubt = DataLossGuards.warnOfUnconfirmedWrites(now, member)
+                .map(words -> words + ". This start may then overwrite them.");
         return Stream.concat(doubt.stream(), HostWarnings.of(now.seen()).stream())
                 .toList();
     }
 
     /// Checks that the member's data is intact. A wiped member that started from a static list has a log, but no keys.
     private static boolean hasIntactData(EtcdHost place) {
-        return place.observedData()
+        return place.dataFacts()
                 .filter(data -> data.wal().isPresent()
                         && !data.damaged()
-                        && !DataGuards.isCopy(data)
+                        && !DataLossGuards.isOlderCopy(data)
                         && data.end().filter(end -> end.term() <= 1).isEmpty())
                 .isPresent();
     }
 
     private static List<Step> stepsWhileDown(PlanContext now, Member member, EtcdHost place) {
         var steps = new ArrayList<Step>();
-        if (now.leads(member) && now.generation() == Generation.V3) {
+        if (now.isLeader(member) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(member));
         }
-        steps.add(HostSteps.fence(place, Risk.CHANGING, new ClusterCheck.StillDown(member.id())));
+        steps.add(HostSteps.stopAndMask(place, Risk.CHANGING, new ClusterCheck.StillDown(member.id())));
         steps.add(HostSteps.unmaskForGood(
                 place, new DataCheck.DownWithoutMore(member.id(), place.address()), Risk.CHANGING));
         steps.add(MemberRestart.startStep(now, member, place));

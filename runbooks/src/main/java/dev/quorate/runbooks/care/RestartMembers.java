@@ -13,13 +13,13 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.guards.HostWarnings;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,10 +41,10 @@ public final class RestartMembers extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        var refusals = new Refusals("I did not plan to restart the members of " + ask.cluster() + ".");
-        return Plans.withQuorum(ask, seen, now -> {
+        var refusals = new RefusalFactory("I did not plan to restart the members of " + ask.cluster() + ".");
+        return PlanPipeline.planWithQuorum(ask, seen, now -> {
             var order = now.health().voters().stream()
-                    .sorted(Comparator.comparing(now::leads).thenComparing(Member::where))
+                    .sorted(Comparator.comparing(now::isLeader).thenComparing(Member::where))
                     .toList();
             return findRefusal(now, order, refusals)
                     .<Planned>map(refusal -> refusal)
@@ -52,7 +52,7 @@ public final class RestartMembers extends BuiltInRunbook {
         });
     }
 
-    private static Optional<Refusal> findRefusal(PlanContext now, List<Member> order, Refusals refusals) {
+    private static Optional<Refusal> findRefusal(PlanContext now, List<Member> order, RefusalFactory refusals) {
         var first = order.getFirst();
         return order.stream()
                 .filter(member -> !now.health().healthy(member))
@@ -67,11 +67,12 @@ public final class RestartMembers extends BuiltInRunbook {
                         new Change.Stop(first.id()),
                         now.health(),
                         first.peerUrls().getFirst()))
-                .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(order)));
+                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMembers(order)));
     }
 
     /// Checks one member after the other; `ready` are those that have passed.
-    private static Planned planFor(PlanContext now, List<Member> order, List<MemberRestart> ready, Refusals refusals) {
+    private static Planned planFor(
+            PlanContext now, List<Member> order, List<MemberRestart> ready, RefusalFactory refusals) {
         if (ready.size() == order.size()) {
             var upgrade = new RollingUpgrade(now, ready);
             return upgrade.refuseMixedVersions(refusals)
@@ -81,11 +82,11 @@ public final class RestartMembers extends BuiltInRunbook {
         var member = order.get(ready.size());
         var host = member.address();
         if (ready.stream().anyMatch(other -> other.place().address().equals(host))) {
-            return refusals.no(
+            return refusals.refuse(
                     "Several members run on " + host + ", and I support one etcd per host.",
                     "Restart them by hand, one at a time and the leader last.");
         }
-        return Leftovers.planOnCleanHost(now, host, refusals, place -> {
+        return LeftoverCleanupPlanner.planOnCleanHost(now, host, refusals, place -> {
             var restart = new MemberRestart(now, member, place);
             var more = Stream.concat(ready.stream(), Stream.of(restart)).toList();
             return restart.findRefusal(refusals)
@@ -97,7 +98,7 @@ public final class RestartMembers extends BuiltInRunbook {
     private static Plan plan(PlanContext now, List<MemberRestart> restarts, RollingUpgrade upgrade) {
         var steps = new ArrayList<Step>();
         if (upgrade.changesMinor()) {
-            steps.add(now.backup());
+            steps.add(now.snapshotStep());
         }
         for (var restart : restarts) {
             if (now.generation() == Generation.V3) {
@@ -111,7 +112,7 @@ public final class RestartMembers extends BuiltInRunbook {
         steps.add(
                 now.health().alarms().isEmpty()
                         ? now.verifyHealth(restarts.size())
-                        : VerifySteps.that(
+                        : VerifySteps.waitUntil(
                                 now.ask(),
                                 "Verify that all " + restarts.size() + " voters are healthy",
                                 new ClusterCheck.HealthyVoters(restarts.size()),

@@ -14,7 +14,7 @@ import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -85,7 +85,7 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
     }
 
     /// A restart of all members must not end with two minor versions.
-    Optional<Refusal> refuseMixedVersions(Refusals refusals) {
+    Optional<Refusal> refuseMixedVersions(RefusalFactory refusals) {
         var lines = versionSteps()
                 .map(step -> VersionStep.line(step.to()))
                 .distinct()
@@ -98,7 +98,7 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                         + one.versionChange().map(step -> step.to().toString()).orElse("one that I cannot read"))
                 .sorted()
                 .collect(Collectors.joining(", "));
-        return Optional.of(refusals.no(
+        return Optional.of(refusals.refuse(
                 "The hosts have different minor versions of etcd installed: " + installed + ".",
                 Remedy.beforeAskingAgain("Install the same one on all of them, without a restart.")));
     }

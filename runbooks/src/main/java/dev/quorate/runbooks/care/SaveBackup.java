@@ -3,8 +3,8 @@ package dev.quorate.runbooks.care;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.Plans;
 import java.util.List;
 
 /// Saves a snapshot. It holds every secret of the cluster, so it takes two people like any other plan.
@@ -20,10 +20,10 @@ public final class SaveBackup extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(
+        return PlanPipeline.planWithQuorum(
                 ask,
                 seen,
                 now -> now.planWithoutComparison(
-                        "save snapshot of " + ask.cluster(), List.of(), List.of(), List.of(now.backup())));
+                        "save snapshot of " + ask.cluster(), List.of(), List.of(), List.of(now.snapshotStep())));
     }
 }

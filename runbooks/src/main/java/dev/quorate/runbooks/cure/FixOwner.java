@@ -37,25 +37,25 @@ public final class FixOwner extends BuiltInRunbook {
         var at = host.at();
         if (host.wrongOwners().isEmpty()) {
             return Optional.of(host.refusals()
-                    .no(
-                            "I see no file in " + host.place().data() + " on " + at
+                    .refuse(
+                            "I see no file in " + host.place().dataDirectory() + " on " + at
                                     + " whose owner keeps etcd from it.",
                             Remedy.diagnose(at)));
         }
         return Optional.of(host.place().unit().user())
                 .filter(_ -> host.servesClients())
                 .map(user -> host.refusals()
-                        .no(
+                        .refuse(
                                 "etcd on " + at + " serves clients, and this plan would stop it.",
                                 "The owner can be changed while etcd runs. On " + at + ": `chown -hR " + user + ": "
-                                        + host.place().data() + "`."));
+                                        + host.place().dataDirectory() + "`."));
     }
 
     /// Data that must not be started still gets its owner: a new member could not write there either.
     private static Plan plan(HostRepair host) {
         var at = host.at();
         var user = host.place().unit().user();
-        var data = host.place().data();
+        var data = host.place().dataDirectory();
         var steps = new ArrayList<>(List.of(
                 host.holdStep(),
                 host.repairStep(

@@ -18,11 +18,11 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.guards.DataLossGuards;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,17 +40,17 @@ public final class FixPeerUrl extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return Plans.withQuorum(ask, seen, now -> switch (MemberResolver.resolve(now)) {
+        return PlanPipeline.planWithQuorum(ask, seen, now -> switch (MemberResolver.resolve(now)) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> planFor(now, member);
         });
     }
 
     private static Planned planFor(PlanContext now, Member member) {
-        var refusals = new Refusals(
+        var refusals = new RefusalFactory(
                 "I did not plan to change the peer URL of " + now.ask().target("X") + ".");
         if (member.learner() || !member.started()) {
-            return refusals.no(
+            return refusals.refuse(
                     member.learner()
                             ? member.where()
                                     + " is a learner, and some versions of etcd would make it a voter by that change."
@@ -62,13 +62,13 @@ public final class FixPeerUrl extends BuiltInRunbook {
                         .map(url -> findRefusal(now, refusals, found, url)
                                 .<Planned>map(refusal -> refusal)
                                 .orElseGet(() -> plan(now, found, url)))
-                        .orElseGet(() -> refusals.no(
+                        .orElseGet(() -> refusals.refuse(
                                 found.unit().name() + " on " + found.host()
                                         + " advertises no peer URL that it listens on and that other"
                                         + " hosts can use.",
                                 Remedy.beforeAskingAgain("Set initial-advertise-peer-urls and listen-peer-urls there,"
                                         + " and run `systemctl daemon-reload`."))))
-                .orElseGet(() -> refusals.no(
+                .orElseGet(() -> refusals.refuse(
                         "I do not see exactly one host with the data of member " + member.id()
                                 + ", so I do not know its real address.",
                         Remedy.beforeAskingAgain(
@@ -76,23 +76,23 @@ public final class FixPeerUrl extends BuiltInRunbook {
                                         + " `systemctl reload quorate`.")));
     }
 
-    private static Optional<Refusal> findRefusal(PlanContext now, Refusals refusals, Whereabouts found, Url url) {
+    private static Optional<Refusal> findRefusal(PlanContext now, RefusalFactory refusals, Whereabouts found, Url url) {
         if (found.member().hasPeerUrl(url)) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "The member list and the settings on " + found.host() + " both say " + url + ".",
                     Remedy.beforeAskingAgain(
                             "If that URL is wrong, correct initial-advertise-peer-urls and listen-peer-urls"
                                     + " there first.")));
         }
         if (found.unit().needsReload()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "systemd on " + found.host() + " has not read the changed files of "
                             + found.unit().name() + ".",
                     Remedy.beforeAskingAgain("Run `systemctl daemon-reload` there.")));
         }
         if (!url.address().equals(found.host())
                 && now.seen().facts(url.address()).isPresent()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "The settings on " + found.host() + " advertise " + url + ", which is another host.",
                     Remedy.beforeAskingAgain("Correct initial-advertise-peer-urls on " + found.host() + ".")));
         }
@@ -101,16 +101,16 @@ public final class FixPeerUrl extends BuiltInRunbook {
                 && now.health().voters().size() > 1
                 && now.health().quorum().failureTolerance() < 1
                 && !found.isMisaddressed()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "The listed URL may work, and the cluster would stop if " + url + " does not.",
                     "Ask again when the cluster can lose a member."));
         }
         return now.health()
                 .withPeerUrl(url)
-                .map(other -> refusals.no(
+                .map(other -> refusals.refuse(
                         "Member " + other.id() + " has " + url + " in the member list.",
                         Remedy.unlessDiagnosed("Ask `diagnose` to see which of the two entries is wrong.")))
-                .or(() -> new DataGuards(refusals, now).keeps(found.host()));
+                .or(() -> new DataLossGuards(refusals, now).refuseIfUniqueData(found.host()));
     }
 
     private static Plan plan(PlanContext now, Whereabouts found, Url url) {
@@ -136,7 +136,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
                 + member.peerUrls().stream().map(Url::toString).collect(Collectors.joining(", ")) + ". "
                 + found.unit().name() + " on " + found.host() + " advertises " + url + "."));
         if (found.unit().running()) {
-            steps.add(VerifySteps.that(
+            steps.add(VerifySteps.waitUntil(
                     now.ask(),
                     "Verify that " + found.host() + " is healthy",
                     new ClusterCheck.Answers(found.host(), found.unit().name(), url),

@@ -33,15 +33,15 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.HostWarnings;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.recover.ClusterWithoutQuorum;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ import java.util.stream.Stream;
 record HostRepair(
         Ask ask,
         ClusterState seen,
-        Refusals refusals,
+        RefusalFactory refusals,
         EtcdHost place,
         Url peerUrl,
         ClusterId cluster,
@@ -66,13 +66,13 @@ record HostRepair(
 
     /// Finds the host that X names, and makes the plan if the host can be worked on. `verb` is as in "start etcd".
     static Planned planWith(Ask ask, ClusterState seen, String verb, Function<HostRepair, Planned> plan) {
-        var refusals = new Refusals("I did not plan to " + verb + " on " + ask.target("X") + ".");
-        return Plans.reviewed(seen, observed -> switch (observed.health()) {
+        var refusals = new RefusalFactory("I did not plan to " + verb + " on " + ask.target("X") + ".");
+        return PlanPipeline.planAndReview(seen, observed -> switch (observed.health()) {
             case ClusterHealth.Blind _ ->
                 Stray.in(observed)
                         .filter(Stray::lacksItsDisk)
                         .map(stray -> planForStray(ask, observed, stray, refusals, plan))
-                        .orElseGet(() -> refusals.unclear(observed));
+                        .orElseGet(() -> refusals.unclearCluster(observed));
             case ClusterHealth.Clear health -> planWithQuorum(new PlanContext(ask, observed, health), refusals, plan);
             case ClusterHealth.NoQuorum _ -> planWithoutQuorum(ask, observed, refusals, plan);
         });
@@ -80,14 +80,14 @@ record HostRepair(
 
     /// A member that lists only itself founds a cluster of its own on the empty folder below its disk.
     private static Planned planForStray(
-            Ask ask, ClusterState seen, Stray stray, Refusals refusals, Function<HostRepair, Planned> plan) {
+            Ask ask, ClusterState seen, Stray stray, RefusalFactory refusals, Function<HostRepair, Planned> plan) {
         var now = new PlanContext(ask, stray.rest(), stray.health());
         if (!stray.canRejoin() || !MemberResolver.resolve(now).equals(new Target.One(stray.member()))) {
-            return refusals.no(
+            return refusals.refuse(
                     stray.host() + " runs a cluster of its own. " + stray.words(),
                     Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(stray.host()) + " first."));
         }
-        return EtcdHost.at(
+        return EtcdHost.planOnHost(
                 stray.host(),
                 seen,
                 refusals,
@@ -102,7 +102,8 @@ record HostRepair(
                         .planIfAllowed(plan));
     }
 
-    private static Planned planWithQuorum(PlanContext now, Refusals refusals, Function<HostRepair, Planned> plan) {
+    private static Planned planWithQuorum(
+            PlanContext now, RefusalFactory refusals, Function<HostRepair, Planned> plan) {
         return switch (MemberResolver.resolve(now)) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> {
@@ -110,7 +111,7 @@ record HostRepair(
                 var host = Whereabouts.of(now.seen(), now.health().id(), member)
                         .map(Whereabouts::host)
                         .orElse(url.address());
-                yield EtcdHost.at(
+                yield EtcdHost.planOnHost(
                         host,
                         now.seen(),
                         refusals,
@@ -128,7 +129,7 @@ record HostRepair(
     }
 
     private static Planned planWithoutQuorum(
-            Ask ask, ClusterState seen, Refusals refusals, Function<HostRepair, Planned> plan) {
+            Ask ask, ClusterState seen, RefusalFactory refusals, Function<HostRepair, Planned> plan) {
         var lost = new ClusterWithoutQuorum(seen);
         var named = Stream.concat(
                         lost.findHosts(ask.target("X")).stream(),
@@ -140,12 +141,12 @@ record HostRepair(
                 .distinct()
                 .toList();
         if (named.size() != 1) {
-            return refusals.no(
+            return refusals.refuse(
                     "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
                             + " of this cluster.",
                     "Use one of the addresses that `health` shows.");
         }
-        return EtcdHost.at(
+        return EtcdHost.planOnHost(
                 named.getFirst(),
                 seen,
                 refusals,
@@ -159,7 +160,7 @@ record HostRepair(
                                         id,
                                         countRunningAsHealthy(lost.votingSeats(), seen, place, id))
                                 .planIfAllowed(plan))
-                        .orElseGet(() -> refusals.no(
+                        .orElseGet(() -> refusals.refuse(
                                 "There is no quorum, and the hosts do not show one cluster id. So I cannot tell whose"
                                         + " data is on "
                                         + place.address() + ".",
@@ -188,12 +189,12 @@ record HostRepair(
 
     private Planned planIfAllowed(Function<HostRepair, Planned> plan) {
         var guards = new HostGuards(refusals, seen, place);
-        return new Leftovers(ask, seen)
+        return new LeftoverCleanupPlanner(ask, seen)
                 .plan(List.of(at()), members)
                 .or(() -> refuseHiddenQuorum()
-                        .or(guards::unit)
-                        .or(guards::directory)
-                        .or(() -> guards.serves(seen.endpoints()))
+                        .or(guards::checkUnit)
+                        .or(guards::checkDataDirectory)
+                        .or(() -> guards.checkClientPort(seen.endpoints()))
                         .or(guards::checkManifest))
                 .orElseGet(() -> plan.apply(this));
     }
@@ -203,13 +204,13 @@ record HostRepair(
         if (seen.health() instanceof ClusterHealth.Clear health
                 && !health.quorum().holds()
                 && place.unit().running()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "The cluster has a quorum with members that do not answer me, and " + at() + " may be one of them.",
                     Remedy.diagnose().withCaution("Stop nothing.")));
         }
         return Copies.growing(seen).stream()
                 .findFirst()
-                .map(host -> refusals.no(
+                .map(host -> refusals.refuse(
                         "The data on " + host
                                 + " grew while I read it. So the cluster has a quorum, and only I cannot reach it.",
                         Remedy.diagnose().withCaution("Stop nothing.")));
@@ -241,7 +242,7 @@ record HostRepair(
     Optional<Refusal> refuseIfUnmounted() {
         return place.facts().symptoms().absentMounts().stream()
                 .findFirst()
-                .map(mount -> refusals.no(
+                .map(mount -> refusals.refuse(
                         "The data disk of " + at() + " is not mounted at " + mount.directory() + ".",
                         Remedy.ofCommand(BotCommand.mountDisk(at()))));
     }
@@ -253,7 +254,7 @@ record HostRepair(
 
     /// Stops and masks the unit. An undo leaves etcd stopped, because its data has not been compared.
     Step holdStep() {
-        return HostSteps.hold(
+        return HostSteps.holdStopped(
                 place, Risk.CHANGING, isStray() ? new CureCheck.NotAhead(at()) : new CureCheck.ServesNobody(at()));
     }
 
@@ -278,7 +279,7 @@ record HostRepair(
     /// The last steps for a held host.
     List<Step> compareAndStart() {
         return List.of(
-                VerifySteps.that(ask, "Compare the data on " + at() + " with the others", safeToStartCheck(), 60),
+                VerifySteps.waitUntil(ask, "Compare the data on " + at() + " with the others", safeToStartCheck(), 60),
                 unmaskStep(),
                 startStep());
     }

@@ -53,9 +53,9 @@ public final class MountDisk extends BuiltInRunbook {
         return Optional.of(host.at())
                 .filter(_ -> absentMounts(host).isEmpty())
                 .map(at -> host.refusals()
-                        .no(
+                        .refuse(
                                 "Neither /etc/fstab nor a mount unit on " + at + " has an unmounted disk for "
-                                        + host.place().data() + ".",
+                                        + host.place().dataDirectory() + ".",
                                 Remedy.diagnose(at)));
     }
 
@@ -64,7 +64,7 @@ public final class MountDisk extends BuiltInRunbook {
                 .filter(mount -> !mount.present())
                 .findFirst()
                 .map(mount -> host.refusals()
-                        .no(
+                        .refuse(
                                 mount.source() + " puts " + mount.device() + " at " + mount.directory() + ", and "
                                         + host.at() + " has no such device.",
                                 "Attach or unlock the disk, then ask again. If it is lost for good, correct "
@@ -76,7 +76,7 @@ public final class MountDisk extends BuiltInRunbook {
                 ? Optional.of(BesideDisk.in(host.seen(), health))
                         .filter(BesideDisk::isMajority)
                         .map(found -> host.refusals()
-                                .no(
+                                .refuse(
                                         "The majority runs without its disks, on " + found.addresses()
                                                 + ". It may have begun empty, and would overwrite the data on"
                                                 + " this disk.",
@@ -90,7 +90,7 @@ public final class MountDisk extends BuiltInRunbook {
         var at = host.at();
         var mount = absentMounts(host).getFirst();
         var hasKeys = host.place()
-                        .observedData()
+                        .dataFacts()
                         .flatMap(HostView.DataDirectory::database)
                         .filter(stored -> stored.revision() > 1)
                         .isPresent()
@@ -103,7 +103,7 @@ public final class MountDisk extends BuiltInRunbook {
         return Optional.of(mount)
                 .filter(_ -> host.servesClients() || (hasKeys && isOurs))
                 .map(_ -> host.refusals()
-                        .no(
+                        .refuse(
                                 "etcd on " + at + " has data of this cluster in the folder below " + mount.directory()
                                         + ". The mount would hide it, and the disk may lack those writes.",
                                 "If the disk is not used any more, take it out of " + mount.source()

@@ -12,10 +12,10 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ public final class MoveLeader extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return Plans.withQuorum(ask, seen, now -> now.planForTarget(MoveLeader::planFor));
+        return PlanPipeline.planWithQuorum(ask, seen, now -> now.planForTarget(MoveLeader::planFor));
     }
 
     private static Planned planFor(PlanContext now, Member next) {
@@ -42,33 +42,33 @@ public final class MoveLeader extends BuiltInRunbook {
 
     private static Optional<Refusal> findRefusal(PlanContext now, Member next) {
         var at = next.address();
-        var refusals = new Refusals("I did not plan to make " + at + " the leader.");
-        if (now.leads(next)) {
-            return Optional.of(refusals.no(at + " is the leader already.", "Ask `members` to see the others."));
+        var refusals = new RefusalFactory("I did not plan to make " + at + " the leader.");
+        if (now.isLeader(next)) {
+            return Optional.of(refusals.refuse(at + " is the leader already.", "Ask `members` to see the others."));
         }
         if (now.generation() == Generation.V2) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "etcd " + now.version() + " cannot hand over the leadership.",
                     "To force an election, ask `restart member` with the leader's address."));
         }
         if (next.learner()) {
-            return Optional.of(
-                    refusals.no(at + " is a learner, and only a voter can lead.", "Choose a voter from `members`."));
+            return Optional.of(refusals.refuse(
+                    at + " is a learner, and only a voter can lead.", "Choose a voter from `members`."));
         }
         if (!now.health().healthy(next)) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     at + " is not healthy.", "Choose another voter, or ask " + BotCommand.diagnose(at) + "."));
         }
         if (now.seen().answeringAs(now.health().leader()).isEmpty()) {
             return Optional.of(
-                    refusals.no("Only the leader can hand over, and it does not answer me.", Remedy.diagnose()));
+                    refusals.refuse("Only the leader can hand over, and it does not answer me.", Remedy.diagnose()));
         }
         return refusals.checkChange(
                         new Change.MoveLeader(now.health().leader(), next.id()),
                         now.health(),
                         next.peerUrls().getFirst())
                 .or(() -> findDivergentData(now, next)
-                        .map(different -> refusals.no(
+                        .map(different -> refusals.refuse(
                                 "The members hold different data: " + different.words() + ".", different.remedy())));
     }
 

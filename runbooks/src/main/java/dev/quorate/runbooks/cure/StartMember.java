@@ -39,7 +39,7 @@ public final class StartMember extends BuiltInRunbook {
         return Optional.of(host.at())
                 .filter(_ -> host.place().unit().running() || host.servesClients())
                 .map(at -> host.refusals()
-                        .no(
+                        .refuse(
                                 "etcd runs on " + at + " already.",
                                 host.servesClients()
                                         ? Remedy.ofCommand("You can restart it.", BotCommand.restart(at))
@@ -50,9 +50,9 @@ public final class StartMember extends BuiltInRunbook {
     private static Optional<Refusal> refuseUnsafeStart(HostRepair host) {
         return switch (host.startVerdict()) {
             case StartVerdict.Safe _, StartVerdict.Final _ -> Optional.empty();
-            case StartVerdict.Unsafe unsafe -> Optional.of(host.refusals().forStart(unsafe));
+            case StartVerdict.Unsafe unsafe -> Optional.of(host.refusals().unsafeStart(unsafe));
             case StartVerdict.Unknown(var why, var remedy) ->
-                Optional.of(host.refusals().no(why, remedy));
+                Optional.of(host.refusals().refuse(why, remedy));
         };
     }
 
@@ -60,7 +60,7 @@ public final class StartMember extends BuiltInRunbook {
         return Optional.of(host.wrongOwners())
                 .filter(owners -> !owners.isEmpty())
                 .map(owners -> host.refusals()
-                        .no(
+                        .refuse(
                                 "The data on " + host.at() + " belongs to " + String.join(" and ", owners)
                                         + ", and etcd runs as "
                                         + host.place().unit().user() + ".",

@@ -5,12 +5,12 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.guards.JoinPlanner;
+import dev.quorate.runbooks.guards.LearnerPromotion;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.JoiningHost;
-import dev.quorate.runbooks.steps.Learners;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,19 +27,19 @@ public final class AddMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(
+        return PlanPipeline.planWithQuorum(
                 ask,
                 seen,
-                now -> Learners.promotionAt(now, ask.address("ADDRESS"))
+                now -> LearnerPromotion.planIfReadyAt(now, ask.address("ADDRESS"))
                         .orElseGet(() -> planFor(now, ask.word("NAME"), ask.address("ADDRESS"))));
     }
 
     private static Planned planFor(PlanContext now, String name, Address address) {
-        var refusals = new Refusals("I did not plan to add " + name + " at " + address + ".");
+        var refusals = new RefusalFactory("I did not plan to add " + name + " at " + address + ".");
         return refuseTakenName(now, refusals, name)
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> new JoiningHost(now, refusals, address)
-                        .joining(
+                .orElseGet(() -> new JoinPlanner(now, refusals, address)
+                        .planJoin(
                                 Optional.of(name),
                                 joining -> GrowthPlanner.planUnlessProxy(
                                         refusals,
@@ -52,11 +52,11 @@ public final class AddMember extends BuiltInRunbook {
                                                 List.of(joining)))));
     }
 
-    private static Optional<Refusal> refuseTakenName(PlanContext now, Refusals refusals, String name) {
+    private static Optional<Refusal> refuseTakenName(PlanContext now, RefusalFactory refusals, String name) {
         return now.health().members().stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()
-                .map(member -> refusals.no(
+                .map(member -> refusals.refuse(
                         "The member at " + member.where() + " has that name.", "Ask again with another name."));
     }
 }

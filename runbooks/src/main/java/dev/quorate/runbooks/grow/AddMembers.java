@@ -6,14 +6,14 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.runbooks.guards.JoinPlanner;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.Joining;
-import dev.quorate.runbooks.steps.JoiningHost;
-import dev.quorate.runbooks.steps.JoiningInTurn;
-import dev.quorate.runbooks.steps.Leftovers;
+import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.SequentialJoinPlanner;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,18 +29,18 @@ public final class AddMembers extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, AddMembers::planFor);
+        return PlanPipeline.planWithQuorum(ask, seen, AddMembers::planFor);
     }
 
     private static Planned planFor(PlanContext now) {
-        var hosts = now.ask().targets("X").stream().map(now::hostNamed).toList();
+        var hosts = now.ask().targets("X").stream().map(now::resolveHost).toList();
         var list = hosts.stream().map(Address::value).collect(Collectors.joining(","));
-        var refusals = new Refusals("I did not plan to add " + list + ".");
+        var refusals = new RefusalFactory("I did not plan to add " + list + ".");
         if (Set.copyOf(hosts).size() < hosts.size()) {
-            return refusals.no("A host is named twice.", "Name each once.");
+            return refusals.refuse("A host is named twice.", "Name each once.");
         }
-        var turns = new JoiningInTurn(now, hosts);
-        return new Leftovers(now.ask(), now.seen())
+        var turns = new SequentialJoinPlanner(now, hosts);
+        return new LeftoverCleanupPlanner(now.ask(), now.seen())
                 .plan(hosts, Arithmetic.of(now.health()))
                 .orElseGet(() -> turns.plan(
                         (then, host, next) -> planOneHost(then, refusals, host, next),
@@ -49,14 +49,14 @@ public final class AddMembers extends BuiltInRunbook {
     }
 
     private static Planned planOneHost(
-            PlanContext then, Refusals refusals, Address host, Function<Joining, Planned> next) {
+            PlanContext then, RefusalFactory refusals, Address host, Function<JoinSteps, Planned> next) {
         var name = then.seen()
                 .unit(host)
                 .map(HostView.UnitFacts::memberName)
                 .filter(own -> then.health().members().stream()
                         .noneMatch(member -> member.name().equals(own)))
                 .orElse(host.value());
-        return new JoiningHost(then, refusals, host)
-                .joining(Optional.of(name), joining -> GrowthPlanner.planUnlessProxy(refusals, joining, next));
+        return new JoinPlanner(then, refusals, host)
+                .planJoin(Optional.of(name), joining -> GrowthPlanner.planUnlessProxy(refusals, joining, next));
     }
 }

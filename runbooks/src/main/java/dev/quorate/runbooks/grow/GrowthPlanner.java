@@ -5,12 +5,12 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Joining;
-import dev.quorate.runbooks.steps.JoiningHost;
-import dev.quorate.runbooks.steps.JoiningInTurn;
+import dev.quorate.runbooks.guards.HostWarnings;
+import dev.quorate.runbooks.guards.JoinPlanner;
+import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.SequentialJoinPlanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -20,29 +20,29 @@ import java.util.function.Function;
 final class GrowthPlanner {
     private GrowthPlanner() {}
 
-    static Plan plan(PlanContext now, String title, List<String> remarks, List<Joining> joinings) {
+    static Plan plan(PlanContext now, String title, List<String> remarks, List<JoinSteps> joinings) {
         var places = joinings.stream().map(joining -> joining.place().focus()).toList();
-        var steps = new ArrayList<>(List.of(now.backup()));
-        steps.addAll(
-                new JoiningInTurn(now, places.stream().map(HostFocus::address).toList())
-                        .steps(joinings, Joining::toVoterAsNewcomer));
+        var steps = new ArrayList<>(List.of(now.snapshotStep()));
+        steps.addAll(new SequentialJoinPlanner(
+                        now, places.stream().map(HostFocus::address).toList())
+                .steps(joinings, JoinSteps::joinAsNewHost));
         var all = new ArrayList<>(remarks);
         now.forecast(steps).warning().ifPresent(warning -> all.add(warning + " Add one more afterwards."));
         all.addAll(HostWarnings.of(now.seen()));
         return now.plan(title, places, all, steps);
     }
 
-    static Planned planUnlessProxy(Refusals refusals, Joining joining, Function<Joining, Planned> plan) {
+    static Planned planUnlessProxy(RefusalFactory refusals, JoinSteps joining, Function<JoinSteps, Planned> plan) {
         var host = joining.place().address();
-        return JoiningHost.notAProxy(joining.place()).isEmpty()
-                ? refusals.no(
+        return JoinPlanner.explainNotAProxy(joining.place()).isEmpty()
+                ? refusals.refuse(
                         host + " is a proxy: its data directory holds `proxy`.",
                         Remedy.ofCommand(BotCommand.promoteProxy(host)))
                 : plan.apply(joining);
     }
 
     /// Returns a remark if the member joins under a name that its own settings will change at its next restart.
-    static List<String> remarkOnRename(Joining joining, String name) {
+    static List<String> remarkOnRename(JoinSteps joining, String name) {
         var lasting = joining.place().unit().memberName();
         return lasting.equals(name)
                 ? List.of()

@@ -5,11 +5,11 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.runbooks.guards.LearnerPromotion;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.Learners;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 
 /// Promotes a learner that somebody added and never promoted. Nothing on its host is touched. When a voter is dead,
 /// this is the quickest way to gain a healthy voter.
@@ -20,17 +20,17 @@ public final class PromoteMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> now.planForTarget(PromoteMember::planFor));
+        return PlanPipeline.planWithQuorum(ask, seen, now -> now.planForTarget(PromoteMember::planFor));
     }
 
     private static Planned planFor(PlanContext now, Member learner) {
-        var refusals = new Refusals("I did not plan to promote " + learner.where() + ".");
+        var refusals = new RefusalFactory("I did not plan to promote " + learner.where() + ".");
         var url = learner.peerUrls().getFirst();
-        return refusals.because(
+        return refusals.refuseIf(
                         learner.voter(), learner.where() + " is already a voter.", "Ask `members` to see who votes.")
-                .or(() -> new Learners(now, refusals).notReady(learner))
+                .or(() -> new LearnerPromotion(now, refusals).refuseIfNotReady(learner))
                 .or(() -> refusals.checkChange(new Change.Promote(url), now.health(), url))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Learners.promotion(now, learner));
+                .orElseGet(() -> LearnerPromotion.plan(now, learner));
     }
 }

@@ -6,11 +6,11 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.runbooks.guards.JoinPlanner;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.JoiningHost;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,16 +24,16 @@ public final class PromoteProxy extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> planFor(now, ask.address("ADDRESS")));
+        return PlanPipeline.planWithQuorum(ask, seen, now -> planFor(now, ask.address("ADDRESS")));
     }
 
     private static Planned planFor(PlanContext now, Address address) {
-        var refusals = new Refusals("I did not plan to promote " + address + ".");
-        var joiningHost = new JoiningHost(now, refusals, address);
-        return joiningHost.joining(
+        var refusals = new RefusalFactory("I did not plan to promote " + address + ".");
+        var joiningHost = new JoinPlanner(now, refusals, address);
+        return joiningHost.planJoin(
                 Optional.empty(),
-                joining -> JoiningHost.notAProxy(joining.place())
-                        .<Planned>map(why -> refusals.no(
+                joining -> JoinPlanner.explainNotAProxy(joining.place())
+                        .<Planned>map(why -> refusals.refuse(
                                 why,
                                 Remedy.ofCommand(
                                         "A host that was never a member is added instead.",

@@ -16,19 +16,19 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.guards.DataLossGuards;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.HostWarnings;
+import dev.quorate.runbooks.guards.JoinPlanner;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Joining;
-import dev.quorate.runbooks.steps.JoiningHost;
-import dev.quorate.runbooks.steps.Leftovers;
-import dev.quorate.runbooks.steps.MemberRemoval;
+import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.RemovalSteps;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class MoveMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> now.planForTarget(MoveMember::planFor));
+        return PlanPipeline.planWithQuorum(ask, seen, now -> now.planForTarget(MoveMember::planFor));
     }
 
     private static Planned planFor(PlanContext now, Member old) {
@@ -61,18 +61,18 @@ public final class MoveMember extends BuiltInRunbook {
         if (old.isAt(address)) {
             return refuseSameHost(now, old);
         }
-        var refusals = new Refusals("I did not plan to move " + old.where() + " to " + address + ".");
+        var refusals = new RefusalFactory("I did not plan to move " + old.where() + " to " + address + ".");
         var upgrade = Guard.duringUpgrade(new Change.RemoveMember(old.id()), now.health());
         if (upgrade.isPresent()) {
-            return refusals.no(upgrade.get().why(), upgrade.get().remedy());
+            return refusals.refuse(upgrade.get().why(), upgrade.get().remedy());
         }
         if (!now.health().healthy(old) || old.learner()) {
             return old.learner()
-                    ? refusals.no(
+                    ? refusals.refuse(
                             old.where() + " is a learner and has no vote to move.",
                             Remedy.ofCommand("Remove it.", BotCommand.remove(old.address()))
                                     .thenCommand("Then add the new host.", BotCommand.add(address, now.seen())))
-                    : refusals.no(
+                    : refusals.refuse(
                             old.where() + " is not healthy: "
                                     + (now.health().health().get(old.id()) instanceof ClusterHealth.Down(var why)
                                             ? why
@@ -84,34 +84,35 @@ public final class MoveMember extends BuiltInRunbook {
                                             BotCommand.replace(old.address(), address)));
         }
         if (now.nextLeader(old).isEmpty()) {
-            return refusals.no(
+            return refusals.refuse(
                     old.where() + " is the only healthy voter, so no other member can take over as leader yet.",
                     Remedy.ofCommand("Add the new host.", BotCommand.add(address, now.seen()))
                             .thenCommand(
                                     "When that is done, remove the old member.", BotCommand.remove(old.address())));
         }
-        var hands = ByHand.of(now.seen(), refusals);
+        var hands = ManualProcedure.ifNoSshLogin(now.seen(), refusals);
         if (hands.isPresent()) {
-            return hands.get().move(old, address);
+            return hands.get().moveMember(old, address);
         }
-        return Leftovers.planOnCleanHost(
+        return LeftoverCleanupPlanner.planOnCleanHost(
                 now,
                 old.address(),
                 refusals,
-                place -> new DataGuards(refusals, now)
-                        .unlike(old)
+                place -> new DataLossGuards(refusals, now)
+                        .refuseIfDataDiffers(old)
                         .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(old, now.health()))
                         .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> new JoiningHost(now, refusals, address)
-                                .joining(Optional.empty(), joining -> plan(now, old, place, joining))));
+                        .orElseGet(() -> new JoinPlanner(now, refusals, address)
+                                .planJoin(Optional.empty(), joining -> plan(now, old, place, joining))));
     }
 
     /// Every name and address of a host stands for that host, also one that it has only just got.
     private static Refusal refuseSameHost(PlanContext now, Member member) {
-        var refusals = new Refusals("I did not plan to move " + member.where() + ", because you named its own host.");
+        var refusals =
+                new RefusalFactory("I did not plan to move " + member.where() + ", because you named its own host.");
         return BlockingFindings.findOnHost(member.address(), now.seen())
                 .map(refusals::forCause)
-                .orElseGet(() -> refusals.no(
+                .orElseGet(() -> refusals.refuse(
                         "A move is to another host.",
                         Remedy.byHand("To give the member another address on this host, write that into its listen"
                                         + " and advertise URLs.")
@@ -119,18 +120,18 @@ public final class MoveMember extends BuiltInRunbook {
                                         "Then correct the member list.", BotCommand.fixPeerUrl(member.address()))));
     }
 
-    private static Plan plan(PlanContext now, Member old, EtcdHost place, Joining joining) {
+    private static Plan plan(PlanContext now, Member old, EtcdHost place, JoinSteps joining) {
         var voters = now.health().voters().size();
         var all = new ClusterCheck.AllHealthy(voters + 1, now.health().revision());
         Check stranger = new ClusterCheck.NobodyAt(joining.peerUrl());
         var steps = new ArrayList<Step>();
-        steps.add(now.backupBefore(old));
-        steps.add(joining.fence(stranger));
-        steps.addAll(joining.toVoter());
+        steps.add(now.snapshotStepBefore(old));
+        steps.add(joining.stopAndMask(stranger));
+        steps.addAll(joining.joinAsVoter());
         steps.add(now.verifyHealth(voters + 1));
-        steps.addAll(joining.tidy());
-        steps.add(VerifySteps.sameData(now.ask(), voters + 1));
-        steps.addAll(new MemberRemoval(now, old, Optional.of(place)).removingLeader(all));
+        steps.addAll(joining.cleanUpSteps());
+        steps.add(VerifySteps.compareData(now.ask(), voters + 1));
+        steps.addAll(new RemovalSteps(now, old, Optional.of(place)).removeLeader(all));
         steps.add(now.verifyHealth(voters));
         return now.plan(
                 "move member " + old.where() + " to " + joining.place().address() + " in "

@@ -21,10 +21,10 @@ import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.Leftovers;
-import dev.quorate.runbooks.steps.SeenVersions;
-import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.FileTimestamp;
+import dev.quorate.runbooks.steps.ObservedVersions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +56,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     /// Returns the plan that clears what an earlier one left on these hosts, if there is anything.
     Optional<Planned> planCleanup(Ask ask) {
-        return new Leftovers(ask, seen).plan(memberHosts(), votingSeats());
+        return new LeftoverCleanupPlanner(ask, seen).plan(memberHosts(), votingSeats());
     }
 
     String hostList() {
@@ -65,7 +65,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     /// Returns the suffix of the files that a plan sets aside, copies or sends. It is unique per plan.
     String fileSuffix() {
-        return Stamp.suffix(seen);
+        return FileTimestamp.suffix(seen);
     }
 
     private boolean isProxy(Address address) {
@@ -82,8 +82,8 @@ public record ClusterWithoutQuorum(ClusterState seen) {
                         .filter(unit -> unit.stopped() && unit.enablement().equals("disabled"))
                         .isPresent()
                 && seen.data(address)
-                        .filter(data ->
-                                data.wal().isEmpty() && data.entries().stream().anyMatch(Stamp::isAside))
+                        .filter(data -> data.wal().isEmpty()
+                                && data.entries().stream().anyMatch(FileTimestamp::isSetAsideEntry))
                         .isPresent();
     }
 
@@ -321,13 +321,13 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     }
 
     /// The versions of the members that answer, and of what is installed on the hosts.
-    SeenVersions versions() {
-        var versions = new TreeMap<>(SeenVersions.ofMembers(seen).seen());
+    ObservedVersions versions() {
+        var versions = new TreeMap<>(ObservedVersions.ofMembers(seen).seen());
         memberHosts()
                 .forEach(address -> seen.facts(address)
                         .flatMap(HostView.Facts::etcdVersion)
                         .ifPresent(version -> versions.putIfAbsent(address.value(), version)));
-        return new SeenVersions(versions);
+        return new ObservedVersions(versions);
     }
 
     /// The generation of etcd to recover. Unknown hosts count as etcd 3.

@@ -17,12 +17,12 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.MemberRemoval;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.RemovalSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// The recovery from a removed member, or from a learner whose log is damaged. etcd does not start alone from either,
 /// so its database is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped,
 /// for `add member`.
-record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals, SurvivingMember chosen) {
+record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
     /// `stopping`: the steps with which any recovery stops all members and compares their data.
     Planned plan(List<Step> stopping) {
         var anew = new NewClusterSteps(
@@ -50,7 +50,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
         var unit = chosen.unit();
         return revision() > 0
                 ? Optional.empty()
-                : Optional.of(refusals.no(
+                : Optional.of(refusals.refuse(
                         describeRole() + ", so only its database can be used, and I cannot read that.",
                         unit.running()
                                 ? Remedy.beforeAskingAgain("Run `" + unit.stopCommand() + "` on " + at() + ".")
@@ -65,7 +65,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
                         .filter(one -> one.canStartAlone(cluster.seen()) && !one.isCrashing())
                         .filter(one -> one.dataExtent().isPresent() && !chosen.isAheadOf(one))
                         .findFirst()
-                        .map(voter -> refusals.no(
+                        .map(voter -> refusals.refuse(
                                 describeRole() + ", so only its database can be used. That lacks " + log.describe()
                                         + ". The member on " + voter.address()
                                         + " has them, and would keep them.",
@@ -95,9 +95,9 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
         var steps = new ArrayList<Step>();
         stopping.forEach(step -> steps.addAll(withDisableStep(step)));
         // The chosen data goes last, so that it comes back first.
-        all.reversed().forEach(place -> steps.add(HostSteps.setAside(place, cluster.fileSuffix(), Risk.DISASTER)));
+        all.reversed().forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         steps.addAll(anew.restoreAndStart(genesis));
-        otherHosts().forEach(place -> MemberRemoval.release(place).ifPresent(steps::add));
+        otherHosts().forEach(place -> RemovalSteps.unmaskIfSafe(place).ifPresent(steps::add));
         steps.addAll(anew.verifySteps(genesis));
         return new Plan(
                 "recover cluster " + ask.cluster() + " from " + at(),
@@ -115,7 +115,8 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
     /// A lone start disables only some hosts. Here each is disabled before it is masked, because all get an empty data
     /// directory, on which a boot could bootstrap an empty cluster.
     private List<Step> withDisableStep(Step step) {
-        if (cluster.usableHosts().stream().anyMatch(place -> step.equals(HostSteps.disable(place, Risk.DISASTER)))) {
+        if (cluster.usableHosts().stream()
+                .anyMatch(place -> step.equals(HostSteps.disableUnit(place, Risk.DISASTER)))) {
             return List.of();
         }
         return cluster.usableHosts().stream()
@@ -123,7 +124,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
                         && step.effects().host().equals(Optional.of(place.address()))
                         && place.unit().startsAtBoot())
                 .findFirst()
-                .map(place -> List.of(HostSteps.disable(place, Risk.DISASTER), step))
+                .map(place -> List.of(HostSteps.disableUnit(place, Risk.DISASTER), step))
                 .orElse(List.of(step));
     }
 

@@ -23,18 +23,18 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
-import dev.quorate.runbooks.steps.Bootstrap;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.HostWarnings;
+import dev.quorate.runbooks.guards.VersionHazards;
+import dev.quorate.runbooks.steps.BootstrapSettings;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Joining;
-import dev.quorate.runbooks.steps.LiftedQuota;
-import dev.quorate.runbooks.steps.Overrides;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.JoinSteps;
+import dev.quorate.runbooks.steps.QuotaOverride;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.UnitOverrides;
 import dev.quorate.runbooks.steps.VerifySteps;
-import dev.quorate.runbooks.steps.VersionHazards;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 
 /// The plan in which one survivor starts alone with force-new-cluster. The setting is removed right afterwards, and
 /// the others rejoin one after the other, as learners first.
-record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals, SurvivingMember chosen) {
+record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
     private static final String COMPARE_ALL = "Verify that no other host has newer data";
 
     Planned plan() {
@@ -52,24 +52,24 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
         }
         var planned = checkDiskSpace()
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Overrides.standingAlone(
+                .orElseGet(() -> UnitOverrides.forSingleStart(
                                 refusals,
                                 chosen.place(),
                                 ForceNewClusterSteps.needsSnapshot(cluster, chosen),
-                                Stamp.of(cluster.seen()))
-                        .asPlan(forced -> planJoins(forced, otherHosts(), List.of())));
-        return HostGuards.withVersion(version(), otherHosts(), refusals, cluster.seen(), planned);
+                                FileTimestamp.of(cluster.seen()))
+                        .planOrRefuse(forced -> planJoins(forced, otherHosts(), List.of())));
+        return HostGuards.requireVersion(version(), otherHosts(), refusals, cluster.seen(), planned);
     }
 
     /// Computes the overrides for each joining host in turn; any of them may end in a refusal.
-    private Planned planJoins(Overrides forced, List<EtcdHost> left, List<Joining> joining) {
+    private Planned planJoins(UnitOverrides forced, List<EtcdHost> left, List<JoinSteps> joining) {
         if (left.isEmpty()) {
-            return plan(forced, joining).remarking(Joining.remarks(joining));
+            return plan(forced, joining).remarking(JoinSteps.remarks(joining));
         }
         var next = left.getFirst();
-        return buildJoinOverrides(next, joining).asPlan(overrides -> {
+        return buildJoinOverrides(next, joining).planOrRefuse(overrides -> {
             var more = new ArrayList<>(joining);
-            more.add(new Joining(
+            more.add(new JoinSteps(
                     next, cluster.peerUrl(next), chosen.log().cluster(), version(), overrides, cluster.fileSuffix()));
             return planJoins(forced, left.subList(1, left.size()), more);
         });
@@ -77,15 +77,17 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
 
     /// The survivor is named by its id, and those that have `joined` by their addresses, because their new ids are not
     /// known yet. Joining compares only peer URLs.
-    private Overrides.Made buildJoinOverrides(EtcdHost place, List<Joining> joined) {
-        var seats = new ArrayList<Bootstrap.Seat>();
-        seats.add(new Bootstrap.Seat(chosen.log().member().hex(), List.of(cluster.peerUrl(chosen.place()))));
-        joined.forEach(one -> seats.add(new Bootstrap.Seat(one.place().address().value(), List.of(one.peerUrl()))));
-        var bootstrap = new Bootstrap(seats, place.unit().memberName(), List.of(cluster.peerUrl(place)));
+    private UnitOverrides.Result buildJoinOverrides(EtcdHost place, List<JoinSteps> joined) {
+        var seats = new ArrayList<BootstrapSettings.Peer>();
+        seats.add(new BootstrapSettings.Peer(chosen.log().member().hex(), List.of(cluster.peerUrl(chosen.place()))));
+        joined.forEach(one ->
+                seats.add(new BootstrapSettings.Peer(one.place().address().value(), List.of(one.peerUrl()))));
+        var bootstrap = new BootstrapSettings(seats, place.unit().memberName(), List.of(cluster.peerUrl(place)));
         var sendsLog = !isEtcd2() && !ForceNewClusterSteps.needsSnapshot(cluster, chosen);
         var replay = sendsLog ? RaftLogReplay.estimateFromSource(at(), cluster.seen()) : RaftLogReplay.NONE;
-        var lifted = LiftedQuota.ifNeeded(cluster.seen(), place, chosen.place().version(), replay);
-        return Overrides.joining(refusals, place, bootstrap, lifted, Stamp.of(cluster.seen()));
+        var lifted =
+                QuotaOverride.ifNeeded(cluster.seen(), place, chosen.place().version(), replay);
+        return UnitOverrides.forJoining(refusals, place, bootstrap, lifted, FileTimestamp.of(cluster.seen()));
     }
 
     private List<EtcdHost> otherHosts() {
@@ -94,9 +96,10 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
 
     private Optional<Refusal> checkDiskSpace() {
         return otherHosts().stream()
-                .flatMap(place -> new HostGuards(refusals, cluster.seen(), place).space(databaseBytes()).stream())
+                .flatMap(place -> new HostGuards(refusals, cluster.seen(), place).checkSpace(databaseBytes()).stream())
                 .findFirst()
-                .or(() -> new HostGuards(refusals, cluster.seen(), chosen.place()).spaceForCopy(cluster.generation()));
+                .or(() -> new HostGuards(refusals, cluster.seen(), chosen.place())
+                        .checkSpaceForCopy(cluster.generation()));
     }
 
     /// The size of the chosen member's files without the two empty log segments. All others get this data.
@@ -104,7 +107,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
         return HostGuards.databaseBytes(chosen.place().facts().memberBytes());
     }
 
-    private Plan plan(Overrides forced, List<Joining> joining) {
+    private Plan plan(UnitOverrides forced, List<JoinSteps> joining) {
         var steps = new ArrayList<Step>();
         var all = new ArrayList<EtcdHost>();
         all.add(chosen.place());
@@ -113,7 +116,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
         var lone = new ForceNewClusterSteps(ask, cluster, chosen, forced);
         steps.add(lone.copyStep());
         if (isEtcd2()) {
-            steps.add(HostSteps.backUp(
+            steps.add(HostSteps.backUpV2Data(
                     chosen.place(),
                     cluster.fileSuffix(),
                     new HostCheck.Fenced(at(), chosen.unit().name()),
@@ -127,18 +130,18 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
         for (var joiningHost : joining) {
             var disabled = hostsToDisable().contains(joiningHost.place());
             if (disabled && joiningHost.isPod()) {
-                steps.add(HostSteps.enable(joiningHost.place()));
+                steps.add(HostSteps.enableUnit(joiningHost.place()));
             }
             steps.addAll(
                     voters == 1 && !version().hasLearners()
-                            ? joiningHost.toSecondVoter(chosen.log().member())
-                            : joiningHost.toVoterAgain());
-            steps.add(VerifySteps.allBack(ask, ++voters));
-            steps.addAll(joiningHost.tidy());
+                            ? joiningHost.joinAsSecondVoter(chosen.log().member())
+                            : joiningHost.rejoin());
+            steps.add(VerifySteps.allRecovered(ask, ++voters));
+            steps.addAll(joiningHost.cleanUpSteps());
             if (disabled && !joiningHost.isPod()) {
-                steps.add(HostSteps.enable(joiningHost.place()));
+                steps.add(HostSteps.enableUnit(joiningHost.place()));
             }
-            var compared = VerifySteps.sameData(ask, voters);
+            var compared = VerifySteps.compareData(ask, voters);
             steps.add(
                     voters > joining.size()
                             ? compared
@@ -176,7 +179,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
                 .filter(address -> !address.equals(at()))
                 .toList();
         if (!rivals.isEmpty()) {
-            steps.add(VerifySteps.that(ask, COMPARE_ALL, new DataCheck.HoldsMost(at(), rivals), 120));
+            steps.add(VerifySteps.waitUntil(ask, COMPARE_ALL, new DataCheck.HoldsMost(at(), rivals), 120));
         }
         return steps;
     }
@@ -193,21 +196,21 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
                         .filter(host -> !allies.contains(host))
                         .toList());
         var steps = new ArrayList<Step>();
-        steps.add(HostSteps.hold(chosen.place(), Risk.DISASTER, reason));
-        steps.add(VerifySteps.that(ask, "Verify that the cluster still lacks the data of " + at(), reason, 120));
+        steps.add(HostSteps.holdStopped(chosen.place(), Risk.DISASTER, reason));
+        steps.add(VerifySteps.waitUntil(ask, "Verify that the cluster still lacks the data of " + at(), reason, 120));
         steps.addAll(stopOthersSteps());
-        steps.add(VerifySteps.that(ask, COMPARE_ALL, reason, 120));
+        steps.add(VerifySteps.waitUntil(ask, COMPARE_ALL, reason, 120));
         if (!allies.isEmpty()) {
-            steps.add(VerifySteps.that(ask, COMPARE_ALL, new DataCheck.HoldsMost(at(), allies), 120));
+            steps.add(VerifySteps.waitUntil(ask, COMPARE_ALL, new DataCheck.HoldsMost(at(), allies), 120));
         }
         return steps;
     }
 
     private List<Step> stopOthersSteps() {
         var steps = new ArrayList<Step>();
-        sortEmptyFirst(hostsToDisable()).forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
+        sortEmptyFirst(hostsToDisable()).forEach(place -> steps.add(HostSteps.disableUnit(place, Risk.DISASTER)));
         sortEmptyFirst(otherHosts())
-                .forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
+                .forEach(place -> steps.add(HostSteps.stopAndMask(place, Risk.DISASTER, new Check.Anything())));
         return steps;
     }
 
@@ -243,8 +246,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
     private Step fenceChosen() {
         var anything = new Check.Anything();
         return cluster.isOutvoted(cluster.survivors())
-                ? HostSteps.hold(chosen.place(), Risk.DISASTER, anything)
-                : HostSteps.fence(chosen.place(), Risk.DISASTER, anything);
+                ? HostSteps.holdStopped(chosen.place(), Risk.DISASTER, anything)
+                : HostSteps.stopAndMask(chosen.place(), Risk.DISASTER, anything);
     }
 
     /// Returns the hosts that could form a second majority if they rebooted during the run, because a reboot lifts the

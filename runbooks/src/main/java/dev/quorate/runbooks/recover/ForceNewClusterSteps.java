@@ -17,8 +17,8 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.Overrides;
-import dev.quorate.runbooks.steps.PodSteps;
+import dev.quorate.runbooks.steps.StaticPodSteps;
+import dev.quorate.runbooks.steps.UnitOverrides;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.List;
 /// From then on clients may have written, and the rollback only takes force-new-cluster away.
 ///
 /// - `forced`: the override with force-new-cluster
-record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMember chosen, Overrides forced) {
+record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMember chosen, UnitOverrides forced) {
     /// Whether only a new snapshot makes sure that joiners get all data. It costs a restart of the lone member, and
     /// most joiners then wait 7 s for the answer to their first request, which the snapshot has swallowed. etcd 2
     /// starts from a backup. A container is restarted anyway, because it keeps its flags.
@@ -45,7 +45,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
     }
 
     Step copyStep() {
-        return HostSteps.copy(place(), copySuffix(), Risk.DISASTER);
+        return HostSteps.copyData(place(), copySuffix(), Risk.DISASTER);
     }
 
     /// In the old cluster these entries might not be committed, so the undo restores the copy.
@@ -57,7 +57,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                 Risk.DISASTER,
                 at().value(),
                 copyExistsCheck(),
-                new Action.CommitLog(at(), place().data()),
+                new Action.CommitLog(at(), place().dataDirectory()),
                 isLearner ? new RecoveryCheck.SelfPromoted(member(), at()) : committed,
                 undoRestoringCopy("restore the backup on " + at()),
                 120);
@@ -65,7 +65,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
 
     List<Step> startSteps() {
         var url = cluster.peerUrl(place());
-        var steps = new ArrayList<>(HostSteps.override(place(), forced, copyExistsCheck(), Risk.DISASTER));
+        var steps = new ArrayList<>(HostSteps.installOverride(place(), forced, copyExistsCheck(), Risk.DISASTER));
         steps.add(new Step(
                 "Start " + unit() + " on " + at() + " as a cluster of one",
                 Risk.DISASTER,
@@ -87,7 +87,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         if (!isEtcd2()) {
             // Also where none was read: an alarm may still be in the log, and a member that answers does not tell it.
             steps.add(new StoredAlarms(ask, List.of(chosen)).disarmStep());
-            steps.add(VerifySteps.that(
+            steps.add(VerifySteps.waitUntil(
                     ask, "Wait until " + at() + " takes writes", new DataCheck.WritesAlone(member()), 600));
         }
         steps.addAll(removeOverrideSteps());
@@ -108,8 +108,9 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         var pod = place().unit().isPod();
         var steps = new ArrayList<>(
                 pod
-                        ? PodSteps.restart(place(), forced, cluster.peerUrl(place()), standsAloneCheck(), Risk.DISASTER)
-                        : HostSteps.asBefore(place(), forced, standsAloneCheck(), Risk.CHANGING));
+                        ? StaticPodSteps.restartWithoutOverride(
+                                place(), forced, cluster.peerUrl(place()), standsAloneCheck(), Risk.DISASTER)
+                        : HostSteps.removeOverride(place(), forced, standsAloneCheck(), Risk.CHANGING));
         steps.add(steps.removeLast().sealing("the backup lacks the writes made since " + at() + " started alone"));
         if (needsSnapshot(cluster, chosen) && !pod) {
             steps.addAll(HostSteps.restartWithCurrentSettings(place(), standsAloneCheck()));
@@ -123,9 +124,9 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                 words,
                 List.of(
                         new Action.Fence(at(), unit()),
-                        new Action.SetAside(at(), place().data(), cluster.fileSuffix() + KeptCopies.LONE),
-                        new Action.PutBack(at(), place().data(), copySuffix())),
-                new HostCheck.NothingAside(at(), place().data(), copySuffix()));
+                        new Action.SetAside(at(), place().dataDirectory(), cluster.fileSuffix() + KeptCopies.LONE),
+                        new Action.PutBack(at(), place().dataDirectory(), copySuffix())),
+                new HostCheck.NothingAside(at(), place().dataDirectory(), copySuffix()));
     }
 
     private Undo undoKeepingData() {
@@ -145,7 +146,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
     }
 
     private Check copyExistsCheck() {
-        return new HostCheck.DataEntry(at(), place().data(), "member." + copySuffix() + ".sha256");
+        return new HostCheck.DataEntry(at(), place().dataDirectory(), "member." + copySuffix() + ".sha256");
     }
 
     /// This differs from the suffix of data that is set aside later.

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /// The hosts that take no part in a restore. A member's host is left out only if the asker has named it after `lost`.
 /// Any other host that is out of reach only gets a warning, because it cannot talk to a cluster with another id.
-record LostHosts(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
+record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
     static final String SLOT = "Y,Z";
 
     /// Returns the hosts that are out of reach, and those that the asker says are.
@@ -28,7 +28,7 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
 
     Optional<Refusal> findRefusal(Snapshot snapshot) {
         if (cluster.usableHosts().isEmpty()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "I reach no host that has etcd's unit. The hosts are " + cluster.hostList() + ".",
                     Remedy.beforeAskingAgain("Make at least one of them reachable, with etcd's unit installed.")));
         }
@@ -36,7 +36,7 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
         var isOne = gone.size() == 1;
         return declaredLost().containsAll(gone)
                 ? Optional.empty()
-                : Optional.of(refusals.no(
+                : Optional.of(refusals.refuse(
                         "I cannot reach " + joinWithAnd(gone) + ", so I can only restore "
                                 + cluster.usableHosts().size() + " of the "
                                 + (cluster.usableHosts().size() + gone.size()) + " members.",

@@ -11,9 +11,9 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +26,13 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
     Plan plan(List<SurvivingMember> survivors) {
         var steps = new ArrayList<Step>();
         var empty = emptyMembersToStop(survivors);
-        empty.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
+        empty.forEach(place -> steps.add(HostSteps.stopAndMask(place, Risk.DISASTER, new Check.Anything())));
         var last = findLaggingMembers(survivors);
         var first = survivors.stream().filter(one -> !last.contains(one)).toList();
         last.stream()
                 .map(SurvivingMember::place)
                 .filter(place -> !place.unit().stopped())
-                .forEach(place -> steps.add(HostSteps.hold(place, Risk.DISASTER, new Check.Anything())));
+                .forEach(place -> steps.add(HostSteps.holdStopped(place, Risk.DISASTER, new Check.Anything())));
         steps.addAll(compareLogs(first));
         first.forEach(one -> steps.add(startStep(one.place(), new Check.Anything())));
         if (!last.isEmpty()) {
@@ -41,7 +41,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         last.forEach(one -> steps.addAll(startIfCovered(one)));
         var voters = countVoters(survivors);
         steps.add(VerifySteps.votersHealthy(ask, voters, 120));
-        steps.add(VerifySteps.sameData(ask, voters));
+        steps.add(VerifySteps.compareData(ask, voters));
         var alarms = new StoredAlarms(ask, survivors);
         if (!alarms.isEmpty()) {
             steps.add(alarms.disarmStep());
@@ -87,9 +87,9 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
             return List.of();
         }
         var steps = new ArrayList<Step>();
-        running.forEach(place -> steps.add(HostSteps.hold(place, Risk.DISASTER, new Check.Anything())));
+        running.forEach(place -> steps.add(HostSteps.holdStopped(place, Risk.DISASTER, new Check.Anything())));
         var check = new DataCheck.NotOverruled(furthest.address(), SurvivingMember.hostsOf(lacking));
-        steps.add(VerifySteps.that(ask, "Compare the logs of the stopped members", check, 120));
+        steps.add(VerifySteps.waitUntil(ask, "Compare the logs of the stopped members", check, 120));
         running.forEach(place -> steps.add(HostSteps.unmaskForGood(place, new Check.Anything(), Risk.DISASTER)));
         return steps;
     }

@@ -19,11 +19,11 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,38 +57,38 @@ record NewClusterSteps(
     }
 
     /// Makes the plan with the ids that etcd will compute, or refuses if a founder cannot restore.
-    Planned plan(Refusals refusals, Function<Genesis, Planned> plan) {
+    Planned plan(RefusalFactory refusals, Function<Genesis, Planned> plan) {
         var planned = findRefusal(refusals)
                 .<Planned>map(refusal -> refusal)
                 .or(() -> Genesis.of(clusterToken(), founders()).map(plan))
-                .orElseGet(() -> refusals.no(
+                .orElseGet(() -> refusals.refuse(
                         "Two hosts have the same peer URL or would get the same name.",
                         Remedy.beforeAskingAgain("Correct their settings.")));
-        return HostGuards.withVersion(version(), places, refusals, cluster.seen(), planned);
+        return HostGuards.requireVersion(version(), places, refusals, cluster.seen(), planned);
     }
 
-    private Optional<Refusal> findRefusal(Refusals refusals) {
+    private Optional<Refusal> findRefusal(RefusalFactory refusals) {
         var unowned = cluster.hostsWithoutUnit().stream()
                 .filter(host -> cluster.seen().answered().stream()
                         .anyMatch(view -> view.endpoint().address().equals(host)))
                 .findFirst();
         if (unowned.isPresent()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "etcd answers on " + unowned.get() + ", but no systemd unit runs it there, so I cannot stop it.",
                     Remedy.beforeAskingAgain("Run it from a unit, or end that process.")));
         }
         return places.stream()
                 .flatMap(place -> refuseWithoutTool(refusals, place)
-                        .or(() -> new HostGuards(refusals, cluster.seen(), place).space(source.bytes()))
+                        .or(() -> new HostGuards(refusals, cluster.seen(), place).checkSpace(source.bytes()))
                         .stream())
                 .findFirst();
     }
 
     /// Checked up front: a missing tool found after the fences would lengthen the outage.
-    private Optional<Refusal> refuseWithoutTool(Refusals refusals, EtcdHost place) {
+    private Optional<Refusal> refuseWithoutTool(RefusalFactory refusals, EtcdHost place) {
         return place.facts().restorer().isPresent()
                 ? Optional.empty()
-                : Optional.of(refusals.no(
+                : Optional.of(refusals.refuse(
                         place.address()
                                 + " has no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or"
                                 + " /opt/bin. I need it to restore a " + source.kind() + ".",
@@ -107,7 +107,8 @@ record NewClusterSteps(
 
     List<Step> verifySteps(Genesis genesis) {
         if (!source.admitsBot()) {
-            return List.of(VerifySteps.that(ask, "Verify that all members answer", answersCheck(places.size()), 120));
+            return List.of(
+                    VerifySteps.waitUntil(ask, "Verify that all members answer", answersCheck(places.size()), 120));
         }
         var steps = new ArrayList<>(verifyDataSteps());
         places.forEach(
@@ -144,14 +145,14 @@ record NewClusterSteps(
         return !source.mayHaveAlarms()
                 ? List.of(VerifySteps.allHealthy(ask, places.size(), revision, 120))
                 : List.of(
-                        VerifySteps.that(
+                        VerifySteps.waitUntil(
                                 ask,
                                 "Verify that all members answer",
                                 new ClusterCheck.HealthyVoters(places.size()),
                                 120),
                         StoredAlarms.disarmStep(ask, StoredAlarms.smallestQuota(places)),
-                        VerifySteps.allBack(ask, places.size()),
-                        VerifySteps.that(ask, "Verify the revision", new RecoveryCheck.Reached(revision), 30));
+                        VerifySteps.allRecovered(ask, places.size()),
+                        VerifySteps.waitUntil(ask, "Verify the revision", new RecoveryCheck.Reached(revision), 30));
     }
 
     private Step restoreStep(EtcdHost place, HostView.WalIdentity log) {
@@ -160,10 +161,10 @@ record NewClusterSteps(
                 "Restore the " + source.kind() + " on " + at,
                 Risk.DISASTER,
                 at.value(),
-                new HostCheck.DataEntry(at, place.data(), source.topLevelEntry()),
+                new HostCheck.DataEntry(at, place.dataDirectory(), source.topLevelEntry()),
                 new Action.RestoreData(
                         at,
-                        place.data(),
+                        place.dataDirectory(),
                         source.file(),
                         place.facts().restorer().orElseThrow(),
                         dataOwner(place),
@@ -172,11 +173,12 @@ record NewClusterSteps(
                         clusterToken(),
                         cluster.peerUrl(place),
                         revisionBump()),
-                new HostCheck.HoldsLog(at, place.data(), log),
+                new HostCheck.HoldsLog(at, place.dataDirectory(), log),
                 new Undo.By(
                         "move the restored data on " + at + " aside",
-                        List.of(new Action.SetAside(at, place.data(), "restored-" + Stamp.of(cluster.seen()))),
-                        new HostCheck.NoData(at, place.data())),
+                        List.of(new Action.SetAside(
+                                at, place.dataDirectory(), "restored-" + FileTimestamp.of(cluster.seen()))),
+                        new HostCheck.NoData(at, place.dataDirectory())),
                 1800);
     }
 
@@ -190,11 +192,11 @@ record NewClusterSteps(
                         && unit.container().isEmpty()
                         && unit.arguments().stream().limit(1).anyMatch(program -> program.endsWith("/etcd"))
                 ? "root"
-                : place.owner();
+                : place.dataOwner();
     }
 
     private Check holdsLogCheck(EtcdHost place, Genesis genesis) {
-        return new HostCheck.HoldsLog(place.address(), place.data(), walIdentity(place, genesis));
+        return new HostCheck.HoldsLog(place.address(), place.dataDirectory(), walIdentity(place, genesis));
     }
 
     /// Nothing is undone once a majority answers, because it serves clients and their writes exist nowhere else.
@@ -202,7 +204,7 @@ record NewClusterSteps(
         var majority = places.size() / 2 + 1;
         var steps = new ArrayList<Step>();
         places.subList(0, majority).forEach(place -> steps.addAll(enableAndStart(place, genesis)));
-        steps.add(VerifySteps.that(ask, "Verify that a majority answers", answersCheck(majority), 120)
+        steps.add(VerifySteps.waitUntil(ask, "Verify that a majority answers", answersCheck(majority), 120)
                 .sealing("clients write to the restored cluster from here on"));
         places.subList(majority, places.size())
                 .forEach(place -> enableAndStart(place, genesis).forEach(step -> steps.add(step.forGood())));
@@ -228,7 +230,7 @@ record NewClusterSteps(
     }
 
     private Step enableStep(EtcdHost place, Genesis genesis) {
-        var usual = HostSteps.enable(place);
+        var usual = HostSteps.enableUnit(place);
         return new Step(
                 usual.title(),
                 Risk.DISASTER,

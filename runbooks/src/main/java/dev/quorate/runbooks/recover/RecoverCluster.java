@@ -15,12 +15,12 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.StartSafetyReview;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.Leftovers;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.StartReview;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -44,25 +44,25 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.reviewed(seen, observed -> planByHealth(ask, observed));
+        return PlanPipeline.planAndReview(seen, observed -> planByHealth(ask, observed));
     }
 
     private static Planned planByHealth(Ask ask, ClusterState seen) {
-        var refusals = new Refusals("I did not plan to recover " + ask.cluster() + ".");
+        var refusals = new RefusalFactory("I did not plan to recover " + ask.cluster() + ".");
         var cluster = new ClusterWithoutQuorum(seen);
         if (seen.health() instanceof ClusterHealth.NoQuorum || cluster.isSplit()) {
             return cluster.planCleanup(ask).orElseGet(() -> planFor(ask, cluster, refusals));
         }
         return seen.health() instanceof ClusterHealth.Clear health
-                ? new Leftovers(ask, seen)
+                ? new LeftoverCleanupPlanner(ask, seen)
                         .plan(cluster.findHosts(ask.target("X")), Arithmetic.of(health))
                         .or(() -> StaleMajority.find(ask, cluster).map(_ -> planFor(ask, cluster, refusals)))
                         .orElseGet(() -> refuseWithQuorum(ask, cluster, health, refusals))
-                : refusals.unclear(seen);
+                : refusals.unclearCluster(seen);
     }
 
     private static Refusal refuseWithQuorum(
-            Ask ask, ClusterWithoutQuorum cluster, ClusterHealth.Clear health, Refusals refusals) {
+            Ask ask, ClusterWithoutQuorum cluster, ClusterHealth.Clear health, RefusalFactory refusals) {
         var why = "The cluster has not lost its quorum: " + health.quorum().tally() + ".";
         var named = cluster.findHosts(ask.target("X"));
         var odd = DataComparison.of(cluster.seen(), health) instanceof DataComparison.Different different
@@ -70,13 +70,13 @@ public final class RecoverCluster extends BuiltInRunbook {
                 : List.<Member>of();
         for (var place : cluster.usableHosts()) {
             if (named.contains(place.address()) && odd.stream().anyMatch(member -> member.isAt(place.address()))) {
-                return refusals.no(
+                return refusals.refuse(
                         place.address() + " holds different data from the majority, but it runs and votes. " + why,
                         "To go on from its data, run `" + place.unit().stopCommand() + "` on " + place.address()
                                 + " and ask again. The card then says what the others would lose.");
             }
             if (named.contains(place.address()) && place.unit().masked()) {
-                return refusals.no(
+                return refusals.refuse(
                         why + " " + place.unit().name() + " on " + place.address()
                                 + " is masked, so I cannot tell where its data lies.",
                         "Type `" + Mask.lift(place.unit())
@@ -87,35 +87,35 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .filter(one -> named.contains(one.address()))
                 .filter(one -> one.dataExtent().isEmpty() && one.isSilent(cluster.seen()))
                 .findFirst()
-                .map(one -> refusals.no(
+                .map(one -> refusals.refuse(
                         why + " What " + one.address() + " holds could not be read.",
                         "If it may hold data that the others have lost, run `"
                                 + one.unit().stopCommand()
                                 + "` there. Then ask again, and I compare the data."))
-                .orElseGet(() -> refusals.no(
+                .orElseGet(() -> refusals.refuse(
                         why,
                         Remedy.unlessDiagnosed("Ask `health` to see which member is down, and what to do about it.")));
     }
 
-    private static Planned planFor(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
+    private static Planned planFor(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         var lost = Set.copyOf(new LostHosts(ask, cluster, refusals).declaredLost());
-        return ByHand.of(cluster.seen(), refusals)
-                .map(hands -> hands.recover(ask.word("X"), cluster.voters()))
+        return ManualProcedure.ifNoSshLogin(cluster.seen(), refusals)
+                .map(hands -> hands.recoverCluster(ask.word("X"), cluster.voters()))
                 .or(() -> new RecoveryGuards(refusals, cluster).findRefusal(lost))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> planFromNamedHost(ask, cluster, refusals));
     }
 
-    private static Planned planFromNamedHost(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
+    private static Planned planFromNamedHost(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         var named = cluster.findHosts(ask.target("X"));
         if (named.size() != 1) {
-            return refusals.no(
+            return refusals.refuse(
                     "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
                             + " of this cluster. The hosts are " + cluster.hostList() + ".",
                     "Ask again with one of these addresses.");
         }
         if (cluster.seen().facts(named.getFirst()).isEmpty()) {
-            return refusals.no(
+            return refusals.refuse(
                     named.getFirst() + " is named after `lost`, so I can neither read its data nor start it.",
                     "If it has the data, make it reachable and ask again without `lost`.");
         }
@@ -125,13 +125,13 @@ public final class RecoverCluster extends BuiltInRunbook {
                 && SurvivingMember.findAt(named.getFirst(), cluster.hostsWithLog())
                         .isPresent()) {
             var best = survivors.getFirst();
-            return refusals.no(
+            return refusals.refuse(
                     "What " + named.getFirst() + " holds is empty or from before a restore. " + best.describeHolding()
                             + " of cluster " + best.log().cluster() + ".",
                     Remedy.ofCommand(new RebuildSource(cluster.seen()).recoverCommand(best.address())));
         }
         if (chosen.isEmpty()) {
-            return refusals.no(
+            return refusals.refuse(
                     named.getFirst() + " holds no data of any member.",
                     survivors.isEmpty()
                             ? adviseRestore(cluster)
@@ -143,7 +143,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         if (survivors.size() == 1
                 && BlockingFindings.findDatabaseDamage(named.getFirst(), cluster.seen())
                         .isPresent()) {
-            return refusals.unclear(cluster.seen());
+            return refusals.unclearCluster(cluster.seen());
         }
 
         if (cluster.isSplit()) {
@@ -154,7 +154,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                                     side.stoppedMembers(),
                                     new ForceNewClusterPlanner(
                                             ask, cluster, refusals, side.chooseSource(chosen.get())))))
-                    .orElseGet(() -> refusals.unclear(cluster.seen()));
+                    .orElseGet(() -> refusals.unclearCluster(cluster.seen()));
         }
         var stale = StaleMajority.find(ask, cluster);
         if (stale.isPresent()) {
@@ -188,8 +188,8 @@ public final class RecoverCluster extends BuiltInRunbook {
         // names
         // the loss.
         var together = new MajorityRestartPlanner(ask, cluster).plan(whole);
-        return new StartReview(cluster.seen(), together)
-                        .objection()
+        return new StartSafetyReview(cluster.seen(), together)
+                        .findUnsafeStart()
                         .filter(unsafe -> unsafe.reason() == StartVerdict.Reason.DATA)
                         .isPresent()
                 ? planSingleStart(ask, cluster, refusals, chosen.get())
@@ -209,7 +209,7 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     /// The others give up their data for the chosen member's, so none of them may have more than it has.
     private static Planned planSingleStart(
-            Ask ask, ClusterWithoutQuorum cluster, Refusals refusals, SurvivingMember chosen) {
+            Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
         var others = cluster.survivors().stream()
                 .filter(one -> !one.address().equals(chosen.address()))
                 .filter(one -> one.dataExtent().isPresent())
@@ -226,7 +226,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .filter(one -> one.isAheadOf(chosen))
                 .findFirst()
                 .<Planned>map(more -> start.refusals()
-                        .no(
+                        .refuse(
                                 more.address() + " holds more than "
                                         + chosen.address() + ": " + more.describeAmount() + ", against "
                                         + chosen.describeAmount()
@@ -239,10 +239,11 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .orElseGet(start::plan);
     }
 
-    private static Refusal refuseIncomparable(Refusals refusals, SurvivingMember chosen, List<SurvivingMember> others) {
+    private static Refusal refuseIncomparable(
+            RefusalFactory refusals, SurvivingMember chosen, List<SurvivingMember> others) {
         var at = chosen.address();
         var unit = chosen.unit();
-        return refusals.no(
+        return refusals.refuse(
                 "I cannot compare the data: " + chosen.describe() + ", and "
                         + others.stream().map(SurvivingMember::describeHolding).collect(Collectors.joining(", ")) + ".",
                 Remedy.beforeAskingAgain(
@@ -255,8 +256,8 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     /// Another start would change nothing, and force-new-cluster on one member would discard what the others have.
     private static Refusal refuseAlreadyStarted(
-            List<SurvivingMember> started, ClusterWithoutQuorum cluster, Refusals refusals) {
-        return refusals.no(
+            List<SurvivingMember> started, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
+        return refusals.refuse(
                 started.size() + " of " + cluster.voterCount()
                         + " members have their data and are started, on "
                         + started.stream().map(one -> one.address().value()).collect(Collectors.joining(", "))

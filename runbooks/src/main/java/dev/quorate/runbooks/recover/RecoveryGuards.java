@@ -5,15 +5,15 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.runbooks.steps.HostGuards;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.SimplerRemedies;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.RootCauseGuards;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The reasons to refuse any work on a cluster without quorum: a member may be alive where the bot cannot see it.
-record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
+record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
     /// `lost`: hosts that somebody has stated to be off.
     Optional<Refusal> findRefusal(Set<Address> lost) {
         return BlockingFindings.findBotFault(cluster.seen())
@@ -22,7 +22,7 @@ record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
                 .or(() -> refuseUnreachedHost(lost))
                 .or(() -> refuseFalselyLost(lost))
                 .or(this::refuseUnstoppable)
-                .or(() -> refusals.generations(cluster.versions()))
+                .or(() -> refusals.refuseMixedMajors(cluster.versions()))
                 .or(this::refuseUnknownVersion)
                 .or(this::checkUnits)
                 .or(this::refuseParkedManifest)
@@ -36,7 +36,7 @@ record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
         return cluster.unreachedHosts().stream()
                 .filter(host -> !lost.contains(host.address()))
                 .findFirst()
-                .map(host -> refusals.no(
+                .map(host -> refusals.refuse(
                         host.address() + " is out of my reach: " + host.why()
                                 + ". If a member is there, it could come back in the middle of the recovery.",
                         "Make it reachable, then ask again. " + explainLostOption()
@@ -65,10 +65,10 @@ record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
                 .filter(address -> !cluster.unreachedAddresses().contains(address))
                 .findFirst()
                 .map(address -> cluster.memberHosts().contains(address)
-                        ? refusals.no(
+                        ? refusals.refuse(
                                 address + " is named after `lost`, but its host answers me over SSH.",
                                 "Leave it out of `lost` and ask again. The plan then stops and masks etcd there.")
-                        : refusals.no(
+                        : refusals.refuse(
                                 address + " is named after `lost`, but it is not in this cluster. The hosts are "
                                         + cluster.hostList() + ".",
                                 Remedy.beforeAskingAgain("Leave it out of `lost`, or correct it.")));
@@ -90,12 +90,13 @@ record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
         return cluster.usableHosts().stream()
                 .flatMap(place -> {
                     var guards = new HostGuards(refusals, cluster.seen(), place);
-                    return new SimplerRemedies(refusals, cluster.seen())
-                                    .onHost(place)
-                                    .or(guards::unit)
-                                    .or(guards::directory)
-                                    .or(() -> guards.serves(cluster.seen().endpoints()))
-                                    .or(() -> guards.runs(cluster.peerUrl(place)))
+                    return new RootCauseGuards(refusals, cluster.seen())
+                                    .checkHost(place)
+                                    .or(guards::checkUnit)
+                                    .or(guards::checkDataDirectory)
+                                    .or(() -> guards.checkClientPort(
+                                            cluster.seen().endpoints()))
+                                    .or(() -> guards.checkRunsMember(cluster.peerUrl(place)))
                                     .stream();
                 })
                 .findFirst();
@@ -115,7 +116,7 @@ record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
                 .filter(view ->
                         cluster.unreachedAddresses().contains(view.endpoint().address()))
                 .findFirst()
-                .map(view -> refusals.no(
+                .map(view -> refusals.refuse(
                         view.endpoint()
                                 + " answers, so etcd still runs there. I cannot work on its host, so I could not stop"
                                 + " it.",
@@ -130,7 +131,7 @@ record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
                         .map(SurvivingMember::place)
                         .filter(place -> place.unit().name().equals("etcd2.service"))
                         .findFirst()
-                        .map(place -> refusals.no(
+                        .map(place -> refusals.refuse(
                                 "No member answers, and I cannot tell which version of etcd the unit "
                                         + place.unit().name() + " on " + place.address()
                                         + " would start. etcd 2 and 3 are recovered in different ways.",
@@ -142,7 +143,7 @@ record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
     private Optional<Refusal> refuseSeveralClusters() {
         var clusters = cluster.clusterIds();
         return clusters.size() > 1
-                ? Optional.of(refusals.no(
+                ? Optional.of(refusals.refuse(
                         "The hosts hold logs of different clusters: "
                                 + cluster.survivors().stream()
                                         .map(one -> one.address() + " has cluster id "
@@ -166,7 +167,7 @@ record RecoveryGuards(Refusals refusals, ClusterWithoutQuorum cluster) {
                         > 1)
                 .map(one -> one.log().member())
                 .findFirst()
-                .map(member -> refusals.no(
+                .map(member -> refusals.refuse(
                         "More than one host holds the log of member " + member + ": "
                                 + survivors.stream()
                                         .filter(one -> one.log().member().equals(member))

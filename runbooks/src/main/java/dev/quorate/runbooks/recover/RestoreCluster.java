@@ -8,10 +8,10 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,10 +33,10 @@ public final class RestoreCluster extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        var refusals = new Refusals("I did not plan to restore " + ask.cluster() + ".");
+        var refusals = new RefusalFactory("I did not plan to restore " + ask.cluster() + ".");
         return seen.health() instanceof ClusterHealth.Blind
-                ? refusals.unclear(seen)
-                : Plans.reviewed(seen, observed -> {
+                ? refusals.unclearCluster(seen)
+                : PlanPipeline.planAndReview(seen, observed -> {
                     var cluster = new ClusterWithoutQuorum(observed);
                     return ServingClusterRestore.of(cluster)
                             .<Planned>flatMap(serving -> serving.refuseIfLackingData(refusals))
@@ -44,15 +44,15 @@ public final class RestoreCluster extends BuiltInRunbook {
                 });
     }
 
-    private static Planned planFor(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
+    private static Planned planFor(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         return cluster.generation() == Generation.V2
                 ? refuseEtcd2(cluster, refusals)
                 : planFromSnapshot(ask, cluster, refusals);
     }
 
     /// An etcd 2 backup is a data directory. A member starts from it in the same way as a survivor.
-    private static Refusal refuseEtcd2(ClusterWithoutQuorum cluster, Refusals refusals) {
-        return refusals.no(
+    private static Refusal refuseEtcd2(ClusterWithoutQuorum cluster, RefusalFactory refusals) {
+        return refusals.refuse(
                 "The cluster runs etcd " + cluster.versions().oldest()
                         + ", which has no snapshots. Its backups are data directories written by `etcdctl backup`.",
                 "Find a backup: `backup.quorate-...` in the data directory of the host that made it. Stop etcd on one"
@@ -60,15 +60,15 @@ public final class RestoreCluster extends BuiltInRunbook {
                     + " the same owner. Then ask `recover cluster from` that host.");
     }
 
-    private static Planned planFromSnapshot(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals) {
+    private static Planned planFromSnapshot(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         var snapshot = findSnapshot(cluster.seen(), ask.word("SNAPSHOT"));
         if (snapshot.isEmpty()) {
             return refuseUnknownSnapshot(cluster.seen(), ask.word("SNAPSHOT"), refusals);
         }
         var lost = new LostHosts(ask, cluster, refusals);
         return cluster.planCleanup(ask)
-                .orElseGet(() -> ByHand.of(cluster.seen(), refusals)
-                        .map(hands -> hands.restore(
+                .orElseGet(() -> ManualProcedure.ifNoSshLogin(cluster.seen(), refusals)
+                        .map(hands -> hands.restoreCluster(
                                 snapshot.get(),
                                 cluster.voters(),
                                 ask.targets(LostHosts.SLOT),
@@ -89,13 +89,13 @@ public final class RestoreCluster extends BuiltInRunbook {
                 : seen.catalog().findByName(word);
     }
 
-    private static Planned refuseUnknownSnapshot(ClusterState seen, String word, Refusals refusals) {
+    private static Planned refuseUnknownSnapshot(ClusterState seen, String word, RefusalFactory refusals) {
         var known = seen.catalog()
                 .undamaged()
                 .limit(5)
                 .map(one -> one.fileName() + " (revision " + one.revision() + ", " + one.at() + ")")
                 .toList();
-        return refusals.no(
+        return refusals.refuse(
                 "I have no verified snapshot `" + word + "` of this cluster.",
                 known.isEmpty()
                         ? "I have none at all. If `etcdctl` made one, copy it to `snapshots/" + seen.name()

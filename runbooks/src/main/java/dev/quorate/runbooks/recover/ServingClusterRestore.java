@@ -19,7 +19,7 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,19 +35,19 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
     }
 
     /// Refuses if a stopped member has data that the quorum lacks: no undo could start it without losing that.
-    Optional<Refusal> refuseIfLackingData(Refusals refusals) {
+    Optional<Refusal> refuseIfLackingData(RefusalFactory refusals) {
         var copies = new Copies(seen(), health);
         return copies.unique().stream()
                 .findFirst()
-                .map(host -> refusals.no(
+                .map(host -> refusals.refuse(
                         "The cluster has a quorum, and " + host + " has data that it lacks: " + copies.words(host)
                                 + ".",
                         copies.rescueRemedy(host).withCaution("Keep etcd stopped there.")));
     }
 
-    Optional<Refusal> findRefusal(Refusals refusals) {
+    Optional<Refusal> findRefusal(RefusalFactory refusals) {
         if (!health.quorum().holds()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "The cluster has a quorum with members that do not answer me, so I could not tell when it has"
                             + " stopped.",
                     Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.")));
@@ -55,7 +55,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
         return membersLeftOut()
                 .filter(health::healthy)
                 .findFirst()
-                .map(member -> refusals.no(
+                .map(member -> refusals.refuse(
                         "The member " + member.where() + " serves, and I find its data on no host that I can work on."
                                 + " So I could not stop it.",
                         Remedy.beforeAskingAgain(
@@ -77,7 +77,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
     }
 
     Step snapshotStep(Ask ask) {
-        return new PlanContext(ask, seen(), health).backup();
+        return new PlanContext(ask, seen(), health).snapshotStep();
     }
 
     Remarks remarks(Snapshot snapshot) {

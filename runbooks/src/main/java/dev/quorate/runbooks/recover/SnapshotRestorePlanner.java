@@ -18,10 +18,10 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// The restore plan: stop all hosts, set their data aside, restore the snapshot on each, and start all together. No
 /// boot starts etcd meanwhile: on empty data directories it would bootstrap an empty cluster and serve it. A cluster
 /// that serves gets the snapshot's file before it is stopped, which keeps the outage short.
-record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals refusals, Snapshot snapshot) {
+record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, Snapshot snapshot) {
     Planned plan() {
         var source = new NewClusterSteps.RestoreSource(
                 "snapshot",
@@ -61,17 +61,17 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
                 servingCluster().map(ServingClusterRestore::hostsInStopOrder).orElse(places);
         stopping.stream()
                 .filter(place -> place.unit().startsAtBoot())
-                .forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
-        stopping.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
-        places.forEach(place -> steps.add(HostSteps.setAside(place, cluster.fileSuffix(), Risk.DISASTER)));
+                .forEach(place -> steps.add(HostSteps.disableUnit(place, Risk.DISASTER)));
+        stopping.forEach(place -> steps.add(HostSteps.stopAndMask(place, Risk.DISASTER, new Check.Anything())));
+        places.forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         if (servingCluster().isEmpty()) {
-            places.forEach(
-                    place -> steps.add(sendSnapshotStep(place, new HostCheck.NoData(place.address(), place.data()))));
+            places.forEach(place ->
+                    steps.add(sendSnapshotStep(place, new HostCheck.NoData(place.address(), place.dataDirectory()))));
         }
         steps.addAll(anew.restoreAndStart(genesis));
         steps.addAll(anew.verifySteps(genesis));
         if (places.size() > 1 && anew.source().admitsBot()) {
-            steps.add(VerifySteps.sameData(ask, places.size()));
+            steps.add(VerifySteps.compareData(ask, places.size()));
         }
         return new Plan(
                 "restore cluster " + ask.cluster() + " from " + snapshot.fileName(),
@@ -106,8 +106,8 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, Refusals re
                 Risk.DISASTER,
                 at.value(),
                 before,
-                new Action.SendSnapshot(at, snapshot.path(), snapshot.sha256(), place.data(), snapshotName()),
-                new HostCheck.DataEntry(at, place.data(), snapshotName()),
+                new Action.SendSnapshot(at, snapshot.path(), snapshot.sha256(), place.dataDirectory(), snapshotName()),
+                new HostCheck.DataEntry(at, place.dataDirectory(), snapshotName()),
                 new Undo.NotNeeded(),
                 1800);
     }

@@ -14,11 +14,11 @@ import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,10 +50,10 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                 .toList();
     }
 
-    Optional<Refusal> findRefusal(Refusals refusals) {
+    Optional<Refusal> findRefusal(RefusalFactory refusals) {
         if (!split.sidesWorthKeeping().contains(side)) {
             var best = split.sidesWorthKeeping().getFirst();
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     "I see no data to keep on " + side.joinHosts() + ". The sides are " + describeSides() + ".",
                     Remedy.ofCommand(new RebuildSource(seen()).recoverCommand(best.source()))));
         }
@@ -61,12 +61,12 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                 .flatMap(one -> refuseUnstoppable(one, refusals).or(() -> refuseForeignSide(one, refusals)).stream())
                 .findFirst()
                 .or(() -> hostsToBackUp()
-                        .flatMap(place ->
-                                new HostGuards(refusals, seen(), place).spaceForCopy(cluster.generation()).stream())
+                        .flatMap(place -> new HostGuards(refusals, seen(), place)
+                                .checkSpaceForCopy(cluster.generation()).stream())
                         .findFirst());
     }
 
-    private Optional<Refusal> refuseUnstoppable(SplitBrain.Side one, Refusals refusals) {
+    private Optional<Refusal> refuseUnstoppable(SplitBrain.Side one, RefusalFactory refusals) {
         return one.answers().stream()
                 .filter(view -> findSurvivor(view.endpoint().address())
                         .filter(found -> found.log()
@@ -74,7 +74,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                                         view.status().memberId(), view.status().clusterId())))
                         .isEmpty())
                 .findFirst()
-                .map(view -> refusals.no(
+                .map(view -> refusals.refuse(
                         view.endpoint()
                                 + " answers, and I do not find its data and its unit on that host. So I could"
                                 + " not stop it.",
@@ -83,7 +83,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
     }
 
     /// A wrong endpoint looks like a side too, and its cluster must not lose a member.
-    private Optional<Refusal> refuseForeignSide(SplitBrain.Side one, Refusals refusals) {
+    private Optional<Refusal> refuseForeignSide(SplitBrain.Side one, RefusalFactory refusals) {
         var voters = one.members().stream().filter(Member::voter).toList();
         var unseen = voters.stream()
                 .filter(member -> seen().answeringAs(member.id()).isEmpty()
@@ -91,7 +91,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                 .map(Member::where)
                 .toList();
         return !unseen.isEmpty() && 2 * unseen.size() >= voters.size()
-                ? Optional.of(refusals.no(
+                ? Optional.of(refusals.refuse(
                         one.joinHosts() + " has a quorum with " + String.join(" and ", unseen)
                                 + ", which my configuration does not name.",
                         Remedy.beforeAskingAgain(
@@ -111,14 +111,14 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                         .thenComparing(this::isLeader))
                 .forEach(place -> {
                     if (disabled.contains(place)) {
-                        steps.add(HostSteps.disable(place, Risk.DISASTER));
+                        steps.add(HostSteps.disableUnit(place, Risk.DISASTER));
                     }
                     steps.add(
                             isAnswering(place)
-                                    ? HostSteps.fence(place, Risk.DISASTER, new Check.Anything())
-                                    : HostSteps.hold(place, Risk.DISASTER, new Check.Anything()));
+                                    ? HostSteps.stopAndMask(place, Risk.DISASTER, new Check.Anything())
+                                    : HostSteps.holdStopped(place, Risk.DISASTER, new Check.Anything()));
                 });
-        steps.add(VerifySteps.that(
+        steps.add(VerifySteps.waitUntil(
                 ask,
                 "Verify that " + at + " has all data of its side",
                 new RecoveryCheck.FurthestOfSide(
@@ -127,7 +127,8 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                         seen().lineage().current()),
                 120));
         hostsToBackUp()
-                .forEach(place -> steps.add(HostSteps.copy(place, Stamp.suffix(seen()) + "-copy", Risk.DISASTER)));
+                .forEach(place ->
+                        steps.add(HostSteps.copyData(place, FileTimestamp.suffix(seen()) + "-copy", Risk.DISASTER)));
         return steps;
     }
 

@@ -60,7 +60,7 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
 
     /// The database of a member that does not answer.
     Optional<DatabaseEnd> database() {
-        return place.observedData().flatMap(HostView.DataDirectory::database);
+        return place.dataFacts().flatMap(HostView.DataDirectory::database);
     }
 
     Optional<DataExtent> dataExtent() {
@@ -97,7 +97,7 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     /// A learner can once its log has an entry that promotes it, and nothing can be appended to a damaged log.
     boolean canStartAlone(ClusterState seen) {
         var isDamaged =
-                place.observedData().filter(HostView.DataDirectory::damaged).isPresent();
+                place.dataFacts().filter(HostView.DataDirectory::damaged).isPresent();
         return !wasRemoved(seen) && !(isLearner(seen) && isDamaged);
     }
 
@@ -165,7 +165,7 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     }
 
     private Optional<DataTimes> dataTimes() {
-        return place.observedData().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy());
+        return place.dataFacts().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy());
     }
 
     boolean lacksCommittedOf(SurvivingMember other) {

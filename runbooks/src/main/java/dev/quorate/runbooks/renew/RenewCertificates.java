@@ -17,10 +17,10 @@ import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.recover.ClusterWithoutQuorum;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -41,9 +41,9 @@ public final class RenewCertificates extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState observed) {
-        var refusals = new Refusals("I did not plan to renew the certificates of " + ask.cluster() + ".");
-        return Plans.reviewed(observed, seen -> switch (seen.health()) {
-            case ClusterHealth.Blind _ -> refusals.unclear(seen);
+        var refusals = new RefusalFactory("I did not plan to renew the certificates of " + ask.cluster() + ".");
+        return PlanPipeline.planAndReview(observed, seen -> switch (seen.health()) {
+            case ClusterHealth.Blind _ -> refusals.unclearCluster(seen);
             case ClusterHealth.Clear health ->
                 plan(ask, seen, refusals, Optional.of(health.id()), Arithmetic.of(health));
             case ClusterHealth.NoQuorum _ -> {
@@ -54,7 +54,7 @@ public final class RenewCertificates extends BuiltInRunbook {
     }
 
     private static Planned plan(
-            Ask ask, ClusterState seen, Refusals refusals, Optional<ClusterId> cluster, Arithmetic members) {
+            Ask ask, ClusterState seen, RefusalFactory refusals, Optional<ClusterId> cluster, Arithmetic members) {
         var hosts = seen.hosts().stream()
                 .flatMap(view -> RenewalHost.of(view, members, seen).stream())
                 .sorted(Comparator.comparing((RenewalHost host) -> !host.hasExpired())
@@ -73,7 +73,7 @@ public final class RenewCertificates extends BuiltInRunbook {
                 .orElseGet(() -> cluster.map(
                                 id -> new RenewalPlanner(ask, seen, id, withHealthFromHosts(hosts, members), hosts)
                                         .plan(refusals))
-                        .orElseGet(() -> refusals.no(
+                        .orElseGet(() -> refusals.refuse(
                                 "There is no quorum, and the hosts do not show one cluster id. New certificates could"
                                         + " connect members that do not belong together.",
                                 Remedy.diagnose())));
@@ -88,40 +88,40 @@ public final class RenewCertificates extends BuiltInRunbook {
         return all;
     }
 
-    private static Optional<Refusal> refuseSharedHost(Arithmetic members, Refusals refusals) {
+    private static Optional<Refusal> refuseSharedHost(Arithmetic members, RefusalFactory refusals) {
         var seen = new HashSet<Address>();
         return members.seats().stream()
                 .map(seat -> seat.peerUrl().address())
                 .filter(host -> !seen.add(host))
                 .findFirst()
-                .map(host -> refusals.no(
+                .map(host -> refusals.refuse(
                         "Several members run on " + host + ", and I support one etcd per host.",
                         "Replace their certificates by hand. etcd needs no restart."));
     }
 
-    private static Refusal refuseForFault(CertificateValidator.Fault fault, Refusals refusals) {
+    private static Refusal refuseForFault(CertificateValidator.Fault fault, RefusalFactory refusals) {
         var why = fault.why().replaceFirst("^on ", "On ") + ".";
         return fault.kind() == CertificateValidator.Fault.Kind.AUTHORITY
-                ? refusals.no(
+                ? refusals.refuse(
                         why + " " + CertificateCheck.NO_NEW_AUTHORITY + ".",
                         Remedy.beforeAskingAgain("Put the cluster's present authority back on that host, or have it"
                                 + " sign the new certificates."))
-                : refusals.no(
+                : refusals.refuse(
                         why,
                         Remedy.beforeAskingAgain("Correct that file. If its name ends with " + TlsFiles.STAGED
                                 + ", etcd does not use it, and you can also delete it."));
     }
 
-    private static Refusal refuseWithoutHosts(ClusterState seen, Refusals refusals, Arithmetic members) {
+    private static Refusal refuseWithoutHosts(ClusterState seen, RefusalFactory refusals, Arithmetic members) {
         var usesTls = Stream.concat(
                         seen.endpoints().stream().map(EndpointView::endpoint),
                         members.seats().stream().map(Arithmetic.Seat::peerUrl))
                 .anyMatch(url -> url.scheme().equals("https"));
         if (!usesTls) {
-            return refusals.no(seen.name() + " uses no TLS.", "There is nothing to renew.");
+            return refusals.refuse(seen.name() + " uses no TLS.", "There is nothing to renew.");
         }
         var first = seen.endpoints().getFirst().endpoint().address();
-        return refusals.no(
+        return refusals.refuse(
                 "I cannot work on any of its hosts. " + RenewalHost.explainLeftOut(first, seen),
                 Remedy.of(List.of(new Cure.ByHand(
                         "Have the same CA sign new certificates for the same names and usages, and put them in place"

@@ -19,7 +19,7 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.time.Duration;
 import java.util.List;
@@ -197,11 +197,11 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     /// Returns the steps up to the point where the right files are in place. `rejoins` is whether that alone brings
     /// the member back.
     List<Step> steps(Ask ask, boolean rejoins) {
-        var suffix = Stamp.suffix(seen);
+        var suffix = FileTimestamp.suffix(seen);
         var fit = new CertificateCheck.NewFilesFit(
                 at(), found.hasStaged() ? found.fingerprint(KeyPair::stagedOrCurrent) : "");
         var checkAndInstall = Stream.of(
-                VerifySteps.that(ask, "Check the new certificates on " + at(), fit, CHECK_SECONDS),
+                VerifySteps.waitUntil(ask, "Check the new certificates on " + at(), fit, CHECK_SECONDS),
                 installStep(fit, rejoins));
         Stream<Step> steps = switch (certificateSource()) {
             case STAGED -> checkAndInstall;
@@ -227,7 +227,7 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
                                         kubeadmFolder().orElseThrow()))),
                         checkAndInstall);
             case NONE ->
-                Stream.of(VerifySteps.that(
+                Stream.of(VerifySteps.waitUntil(
                                 ask,
                                 "Check the certificates on " + at(),
                                 new CertificateCheck.ReplacedFit(at()),
@@ -255,7 +255,7 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     /// An undo that put expired certificates back would only take the member out again.
     private Step installStep(Check fit, boolean rejoins) {
         var old = found.fingerprint(KeyPair::current);
-        var suffix = Stamp.suffix(seen);
+        var suffix = FileTimestamp.suffix(seen);
         var step = new Step(
                 "Put the new certificates in place on " + at() + ", and keep the old ones",
                 Risk.CHANGING,
@@ -284,6 +284,6 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     }
 
     Optional<HostFocus> focus() {
-        return place.observedData().filter(data -> data.path().startsWith("/")).map(_ -> place.focus());
+        return place.dataFacts().filter(data -> data.path().startsWith("/")).map(_ -> place.focus());
     }
 }

@@ -17,7 +17,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Step;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
     /// kubelet waits up to five minutes before it starts a pod again that it has ended for lack of a quorum.
     private static final int REJOIN_SECONDS = 420;
 
-    Planned plan(Refusals refusals) {
+    Planned plan(RefusalFactory refusals) {
         var steps = new ArrayList<Step>();
         if (!members.quorum().holds() && hosts.stream().anyMatch(host -> host.hasExpired() && host.getsNewFiles())) {
             var check = new CertificateCheck.SafeToReconnect(
@@ -45,7 +45,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
             if (check.judgeElection(seen) instanceof StartVerdict.Unsafe unsafe) {
                 return refuseUnsafeElection(unsafe, refusals);
             }
-            steps.add(VerifySteps.that(ask, "Compare the members' data", check, SERVE_SECONDS));
+            steps.add(VerifySteps.waitUntil(ask, "Compare the members' data", check, SERVE_SECONDS));
         }
         var starts = new RenewalStartSteps(this, refusals);
         for (var host : hosts) {
@@ -78,21 +78,21 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
     }
 
     /// A member without its data has to be stopped. The gate's own remedy would need the new certificates.
-    private Refusal refuseUnsafeElection(StartVerdict.Unsafe unsafe, Refusals refusals) {
+    private Refusal refuseUnsafeElection(StartVerdict.Unsafe unsafe, RefusalFactory refusals) {
         var why = "New certificates would let the members hold an election. ";
         return hosts.stream()
                 .filter(host -> !host.place().unit().stopped() && hasLostData(host))
                 .findFirst()
-                .map(host -> refusals.no(
+                .map(host -> refusals.refuse(
                         why + host.at() + " would vote in it without the data that it has acknowledged.",
                         Remedy.beforeAskingAgain(
                                 "Run `" + host.place().unit().stopCommand() + "` on " + host.at() + ".")))
-                .orElseGet(() -> refusals.no(why + unsafe.why(), unsafe.remedy()));
+                .orElseGet(() -> refusals.refuse(why + unsafe.why(), unsafe.remedy()));
     }
 
     private boolean hasLostData(RenewalHost host) {
         return host.place()
-                        .observedData()
+                        .dataFacts()
                         .filter(data -> data.wal().isEmpty() || data.damaged())
                         .isPresent()
                 || new StartSafety(seen, host.at(), cluster, members.quorum().voters())
@@ -157,7 +157,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                     .map(RenewalHost::at)
                     .toList();
             if (!asked.isEmpty()) {
-                steps.add(VerifySteps.that(
+                steps.add(VerifySteps.waitUntil(
                         ask,
                         "Ask each member on its host whether it is healthy",
                         new CertificateCheck.HealthyOnHosts(asked),
@@ -166,13 +166,13 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
             return steps;
         }
         var isRepair = quorum.healthy() > members.quorum().healthy();
-        steps.add(VerifySteps.that(
+        steps.add(VerifySteps.waitUntil(
                 ask,
                 title,
                 new ClusterCheck.HealthyVoters(quorum.healthy()),
                 isRepair ? REJOIN_SECONDS : SERVE_SECONDS));
         if (isRepair && quorum.healthy() > 1) {
-            steps.add(VerifySteps.sameData(ask, quorum.healthy()));
+            steps.add(VerifySteps.compareData(ask, quorum.healthy()));
         }
         return steps;
     }
@@ -180,7 +180,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
     private Optional<Step> verifyServedStep(RenewalHost host, List<Use> ports, int waitSeconds) {
         return Optional.of(ports)
                 .filter(some -> !some.isEmpty())
-                .map(some -> VerifySteps.that(
+                .map(some -> VerifySteps.waitUntil(
                         ask,
                         "Verify that " + host.at() + " serves the new certificates",
                         new CertificateCheck.Served(host.at(), some),

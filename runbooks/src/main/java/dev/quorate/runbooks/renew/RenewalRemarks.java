@@ -19,8 +19,8 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.FileTimestamp;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,13 +72,13 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     }
 
     /// For a plan that would change nothing: refuses it if something is still to be done.
-    Optional<Refusal> refuseIfPointless(Refusals refusals) {
+    Optional<Refusal> refuseIfPointless(RefusalFactory refusals) {
         var due = renewal.hosts().stream().filter(RenewalHost::staysDue).toList();
         if (due.isEmpty()) {
             return renewal.hosts().stream()
                     .filter(RenewalHost::needsRestart)
                     .findFirst()
-                    .map(host -> refusals.no(
+                    .map(host -> refusals.refuse(
                             "etcd on " + host.at() + " needs a restart to pick up its new certificates. "
                                     + starts.explainNoRestart(host).orElseThrow(),
                             "Restart it by hand, while the other members are healthy."));
@@ -88,7 +88,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .map(pair -> pair.files().certificate())
                 .distinct()
                 .toList();
-        return Optional.of(refusals.no(
+        return Optional.of(refusals.refuse(
                 "I have no new certificates for " + listHosts(due) + ". "
                         + first.explainKubeadmObstacle()
                                 .orElse("My configuration names no `renew-command` that makes them."),
@@ -173,7 +173,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     }
 
     private Optional<String> describeOldFiles(RenewalHost host) {
-        return Optional.of("I keep the old files on " + HOSTS + " with the ending ." + Stamp.suffix(seen())
+        return Optional.of("I keep the old files on " + HOSTS + " with the ending ." + FileTimestamp.suffix(seen())
                         + (host.hasExpired()
                                 ? ". `abort` does not put them back, because they have expired."
                                 : ". `abort` puts them back."))

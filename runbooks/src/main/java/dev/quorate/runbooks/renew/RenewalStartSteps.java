@@ -16,10 +16,10 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.care.MemberRestart;
-import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.Optional;
 
 /// The starts of a renewal: of a member that does not pick its files up, and of stopped members while there is no
 /// quorum. Like any start, each has to pass the start gate.
-record RenewalStartSteps(RenewalPlanner renewal, Refusals refusals) {
+record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
     private static final int START_SECONDS = 120;
 
     /// The leader comes last.
@@ -50,7 +50,7 @@ record RenewalStartSteps(RenewalPlanner renewal, Refusals refusals) {
 
     private Optional<String> findHostObstacle(RenewalHost host) {
         var guards = new HostGuards(refusals, seen(), host.place());
-        return guards.unit().or(guards::directory).map(Refusal::why);
+        return guards.checkUnit().or(guards::checkDataDirectory).map(Refusal::why);
     }
 
     private Optional<String> findRestartObstacle(RenewalHost host) {
@@ -117,7 +117,7 @@ record RenewalStartSteps(RenewalPlanner renewal, Refusals refusals) {
             return steps;
         }
         return List.of(
-                HostSteps.fence(place, Risk.CHANGING, new CureCheck.ServesNobody(host.at())),
+                HostSteps.stopAndMask(place, Risk.CHANGING, new CureCheck.ServesNobody(host.at())),
                 HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING),
                 startStep(host));
     }

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;
 
 /// Refuses to rebuild a member on a host that is away or has no etcd any more, and names the ways that need neither.
@@ -16,13 +16,13 @@ final class LostHostGuard {
 
     private LostHostGuard() {}
 
-    static Optional<Refusal> findRefusal(PlanContext now, Refusals refusals, Member member) {
+    static Optional<Refusal> findRefusal(PlanContext now, RefusalFactory refusals, Member member) {
         var at = member.address();
 
         return switch (now.seen().host(member.address()).orElse(null)) {
             case HostView.Unreached host
             when host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT ->
-                Optional.of(refusals.no(
+                Optional.of(refusals.refuse(
                         "I cannot work on " + at + ": " + host.why() + ".",
                         suggestOtherHost(
                                 now,
@@ -31,7 +31,7 @@ final class LostHostGuard {
                                 "If it is gone for good")));
             case HostView.Reached(_, _, var facts)
             when facts.owner() instanceof HostView.Nobody(var why) ->
-                Optional.of(refusals.no(
+                Optional.of(refusals.refuse(
                         "No unit on " + at + " runs etcd: " + why + ".",
                         now.seen().hosts().stream()
                                         .flatMap(host -> host.unit().stream())

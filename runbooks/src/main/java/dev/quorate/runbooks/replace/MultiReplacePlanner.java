@@ -13,19 +13,19 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.guards.DataLossGuards;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.HostWarnings;
+import dev.quorate.runbooks.guards.JoinPlanner;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.shrink.RemoveMember;
-import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Joining;
-import dev.quorate.runbooks.steps.JoiningHost;
-import dev.quorate.runbooks.steps.JoiningInTurn;
-import dev.quorate.runbooks.steps.Leftovers;
-import dev.quorate.runbooks.steps.MemberRemoval;
+import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.RemovalSteps;
+import dev.quorate.runbooks.steps.SequentialJoinPlanner;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /// the failure tolerance, and etcd refuses an add while one is listed. Then the hosts join one at a time.
 ///
 /// - `hosts`: where the successors run. A dead member's own host is reused; its other hosts are retired
-record MultiReplacePlanner(PlanContext now, Refusals refusals, List<Member> dead, List<Address> hosts) {
+record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member> dead, List<Address> hosts) {
 
     /// A voter that never started blocks every other change.
     static List<Member> inOrderOfRemoval(List<Member> dead) {
@@ -53,8 +53,8 @@ record MultiReplacePlanner(PlanContext now, Refusals refusals, List<Member> dead
         for (var member : dead) {
             left = left.without(member.id());
         }
-        var turns = new JoiningInTurn(new PlanContext(now.ask(), now.seen(), left), hosts);
-        return new Leftovers(now.ask(), now.seen())
+        var turns = new SequentialJoinPlanner(new PlanContext(now.ask(), now.seen(), left), hosts);
+        return new LeftoverCleanupPlanner(now.ask(), now.seen())
                 .plan(touched, Arithmetic.of(now.health()))
                 .or(() -> dead.stream()
                         .flatMap(member -> checkRetirement(member).stream())
@@ -62,24 +62,24 @@ record MultiReplacePlanner(PlanContext now, Refusals refusals, List<Member> dead
                 .orElseGet(() -> turns.plan(this::planJoin, joinings -> plan(turns, joinings)));
     }
 
-    private Planned planJoin(PlanContext later, Address host, Function<Joining, Planned> next) {
+    private Planned planJoin(PlanContext later, Address host, Function<JoinSteps, Planned> next) {
         return deadMemberOn(host)
                 .map(member -> planOnOwnHost(later, member, next))
-                .orElseGet(() -> new JoiningHost(later, refusals, host).joining(Optional.empty(), next));
+                .orElseGet(() -> new JoinPlanner(later, refusals, host).planJoin(Optional.empty(), next));
     }
 
-    private Planned planOnOwnHost(PlanContext later, Member member, Function<Joining, Planned> next) {
+    private Planned planOnOwnHost(PlanContext later, Member member, Function<JoinSteps, Planned> next) {
         var url = member.peerUrls().getFirst();
         return LostHostGuard.findRefusal(now, refusals, member)
-                .or(() -> refusals.checkChange(later.adding(url), later.health(), url))
+                .or(() -> refusals.checkChange(later.addMemberChange(url), later.health(), url))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> EtcdHost.at(
+                .orElseGet(() -> EtcdHost.planOnHost(
                         url.address(),
                         now.seen(),
                         refusals,
                         place -> ReplaceMember.checkHost(now, member, place, refusals)
                                 .<Planned>map(refusal -> refusal)
-                                .orElseGet(() -> Plans.joining(
+                                .orElseGet(() -> PlanPipeline.planJoin(
                                         later, refusals, place, later.health().members(), url, next))));
     }
 
@@ -94,7 +94,7 @@ record MultiReplacePlanner(PlanContext now, Refusals refusals, List<Member> dead
                 .flatMap(EtcdHost::of)
                 .filter(place -> !hosts.contains(place.address()))
                 .filter(place -> new HostGuards(refusals, now.seen(), place)
-                        .runs(member.peerUrls().getFirst())
+                        .checkRunsMember(member.peerUrls().getFirst())
                         .isEmpty())
                 .filter(_ -> !RemoveMember.sharesItsHost(now, member));
     }
@@ -102,42 +102,42 @@ record MultiReplacePlanner(PlanContext now, Refusals refusals, List<Member> dead
     private Optional<Refusal> checkRetirement(Member member) {
         if (now.seen().facts(member.address()).map(HostView.Facts::owner).orElse(null)
                 instanceof HostView.Foreign(var manager)) {
-            return Optional.of(refusals.foreign(member.address(), manager));
+            return Optional.of(refusals.foreignManager(member.address(), manager));
         }
         return findHostToRetire(member)
                 .flatMap(place -> new HostGuards(refusals, now.seen(), place).checkMember(member, now.health()));
     }
 
-    private Plan plan(JoiningInTurn turns, List<Joining> joinings) {
-        var steps = new ArrayList<>(List.of(now.backup()));
+    private Plan plan(SequentialJoinPlanner turns, List<JoinSteps> joinings) {
+        var steps = new ArrayList<>(List.of(now.snapshotStep()));
         steps.addAll(removalSteps(joinings));
         steps.addAll(turns.steps(
                 joinings,
                 joining -> deadMemberOn(joining.place().address()).isEmpty()
-                        ? joining.toVoterAsNewcomer()
-                        : joining.toVoterInItsPlace()));
+                        ? joining.joinAsNewHost()
+                        : joining.joinAsReplacement()));
         var places = Stream.concat(
-                joinings.stream().map(Joining::place),
+                joinings.stream().map(JoinSteps::place),
                 dead.stream().flatMap(member -> findHostToRetire(member).stream()));
         return now.plan(title(), places.map(EtcdHost::focus).toList(), remarks(), steps);
     }
 
     /// Every reused host is stopped and compared before the first removal, so that a surprise on the second one comes
     /// while nothing is lost.
-    private List<Step> removalSteps(List<Joining> joinings) {
+    private List<Step> removalSteps(List<JoinSteps> joinings) {
         var steps = new ArrayList<Step>();
         joinings.forEach(joining -> deadMemberOn(joining.place().address())
-                .ifPresent(member -> steps.add(joining.fence(new ClusterCheck.StillDown(member.id())))));
+                .ifPresent(member -> steps.add(joining.stopAndMask(new ClusterCheck.StillDown(member.id())))));
         var order = inOrderOfRemoval(dead);
         order.stream()
                 .skip(1)
-                .forEach(member -> steps.add(VerifySteps.that(
+                .forEach(member -> steps.add(VerifySteps.waitUntil(
                         now.ask(),
                         "Verify that " + member.where() + " can be removed too",
                         removableCheck(member),
                         30)));
         order.forEach(member -> steps.addAll(
-                new MemberRemoval(now, member, findHostToRetire(member)).removing(removableCheck(member))));
+                new RemovalSteps(now, member, findHostToRetire(member)).removeFollower(removableCheck(member))));
         return steps;
     }
 
@@ -165,7 +165,7 @@ record MultiReplacePlanner(PlanContext now, Refusals refusals, List<Member> dead
             if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why)) {
                 remarks.add(member.where() + " is down: " + why + ".");
             }
-            DataGuards.unconfirmed(now, member).ifPresent(doubt -> remarks.add(doubt + "."));
+            DataLossGuards.warnOfUnconfirmedWrites(now, member).ifPresent(doubt -> remarks.add(doubt + "."));
             if (!hosts.contains(member.address()) && findHostToRetire(member).isEmpty()) {
                 remarks.add("I cannot stop etcd on " + member.where()
                         + " or compare its data. If that host returns, the cluster rejects its old member.");

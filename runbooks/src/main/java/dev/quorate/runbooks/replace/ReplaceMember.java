@@ -17,18 +17,18 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.guards.DataLossGuards;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.LearnerPromotion;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
-import dev.quorate.runbooks.steps.Joining;
-import dev.quorate.runbooks.steps.Learners;
-import dev.quorate.runbooks.steps.Leftovers;
+import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.SimplerRemedies;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public final class ReplaceMember extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
         return StrayMemberPlanner.planIfStray(ask, seen)
-                .orElseGet(() -> Plans.withQuorum(ask, seen, now -> switch (ask.target("X")
+                .orElseGet(() -> PlanPipeline.planWithQuorum(ask, seen, now -> switch (ask.target("X")
                         .in(now.health(), now.hostNames())) {
                     case Target.None(var refusal) ->
                         refuseRemovedMember(now, ask.target("X")).orElse(refusal);
@@ -72,46 +72,47 @@ public final class ReplaceMember extends BuiltInRunbook {
                         || host.facts().hostName().equalsIgnoreCase(target.word()))
                 .findFirst()
                 .flatMap(host -> {
-                    var refusals = new Refusals("I planned nothing for `" + target + "`.");
-                    return new DataGuards(refusals, now)
-                            .keeps(host.address())
-                            .or(() -> new SimplerRemedies(refusals, now.seen()).removed(now, host));
+                    var refusals = new RefusalFactory("I planned nothing for `" + target + "`.");
+                    return new DataLossGuards(refusals, now)
+                            .refuseIfUniqueData(host.address())
+                            .or(() -> new RootCauseGuards(refusals, now.seen()).refuseRemovedMember(now, host));
                 });
     }
 
     private static Planned planFor(PlanContext now, Member failed) {
-        return Learners.promotionAt(now, failed.address()).orElseGet(() -> planReplacement(now, failed));
+        return LearnerPromotion.planIfReadyAt(now, failed.address()).orElseGet(() -> planReplacement(now, failed));
     }
 
     private static Planned planReplacement(PlanContext now, Member failed) {
         var refusals = ReplacementGuards.refusalsFor(failed);
-        return new DataGuards(refusals, now)
-                .keeps(failed.address())
+        return new DataLossGuards(refusals, now)
+                .refuseIfUniqueData(failed.address())
                 .or(() -> ReplacementGuards.findRefusal(now, failed))
-                .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.replace(now, failed)))
+                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals)
+                        .map(hands -> hands.replaceMember(now, failed)))
                 .or(() -> LostHostGuard.findRefusal(now, refusals, failed))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Leftovers.planOnCleanHost(
+                .orElseGet(() -> LeftoverCleanupPlanner.planOnCleanHost(
                         now, failed.address(), refusals, place -> planOnHost(now, failed, place, refusals)));
     }
 
     /// Returns why the member should not be rebuilt on its own host.
-    static Optional<Refusal> checkHost(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
+    static Optional<Refusal> checkHost(PlanContext now, Member failed, EtcdHost place, RefusalFactory refusals) {
         var guards = new HostGuards(refusals, now.seen(), place);
-        return new SimplerRemedies(refusals, now.seen())
-                .onHost(place)
-                .or(guards::unit)
-                .or(guards::directory)
-                .or(() -> guards.logOf(failed.id(), now.health().id())
+        return new RootCauseGuards(refusals, now.seen())
+                .checkHost(place)
+                .or(guards::checkUnit)
+                .or(guards::checkDataDirectory)
+                .or(() -> guards.checkLogOwner(failed.id(), now.health().id())
                         .filter(_ -> !Stray.isCovered(now.seen(), now.health(), place.address())))
-                .or(() -> guards.runs(failed.peerUrls().getFirst())
+                .or(() -> guards.checkRunsMember(failed.peerUrls().getFirst())
                         .map(refusal -> failed.started() ? refusal : refuseWrongPeerUrl(failed, refusals)))
-                .or(guards::space);
+                .or(guards::checkSpace);
     }
 
     /// A replacement keeps the peer URL, and here that URL is the mistake.
-    private static Refusal refuseWrongPeerUrl(Member member, Refusals refusals) {
-        return refusals.no(
+    private static Refusal refuseWrongPeerUrl(Member member, RefusalFactory refusals) {
+        return refusals.refuse(
                 "The member was added with the peer URL " + member.peerUrls().getFirst()
                         + " and has never started. etcd on " + member.where() + " does not listen for peers there.",
                 Remedy.ofCommand(
@@ -119,10 +120,10 @@ public final class ReplaceMember extends BuiltInRunbook {
                         BotCommand.remove(member.id())));
     }
 
-    private static Planned planOnHost(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
+    private static Planned planOnHost(PlanContext now, Member failed, EtcdHost place, RefusalFactory refusals) {
         return checkHost(now, failed, place, refusals)
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Plans.joining(
+                .orElseGet(() -> PlanPipeline.planJoin(
                         now,
                         refusals,
                         place,
@@ -137,13 +138,13 @@ public final class ReplaceMember extends BuiltInRunbook {
                 .toList();
     }
 
-    private static Plan plan(PlanContext now, Member failed, Joining joining) {
+    private static Plan plan(PlanContext now, Member failed, JoinSteps joining) {
         var steps = ReplacementGuards.hasDivergentData(now, failed)
                 ? removeThenStop(now, failed, joining)
                 : stopThenRemove(now, failed, joining);
-        steps.addAll(joining.toVoterInItsPlace());
+        steps.addAll(joining.joinAsReplacement());
         steps.add(now.verifyHealth(now.health().voters().size()));
-        steps.addAll(joining.tidy());
+        steps.addAll(joining.cleanUpSteps());
         return now.plan(
                 "replace member " + joining.place().address() + " in "
                         + now.ask().cluster(),
@@ -152,18 +153,18 @@ public final class ReplaceMember extends BuiltInRunbook {
                 steps);
     }
 
-    private static List<Step> stopThenRemove(PlanContext now, Member failed, Joining joining) {
+    private static List<Step> stopThenRemove(PlanContext now, Member failed, JoinSteps joining) {
         var down = new ClusterCheck.StillDown(failed.id());
         var steps = new ArrayList<Step>();
-        steps.add(now.backup());
-        if (now.leads(failed) && now.generation() == Generation.V3) {
+        steps.add(now.snapshotStep());
+        if (now.isLeader(failed) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(failed));
         }
-        steps.add(joining.fence(down));
-        if (now.leads(failed) && now.generation() == Generation.V2) {
+        steps.add(joining.stopAndMask(down));
+        if (now.isLeader(failed) && now.generation() == Generation.V2) {
             steps.add(now.waitUntilAnotherLeads(failed));
         }
-        steps.add(now.remove(
+        steps.add(now.removeMember(
                 failed,
                 new DataCheck.DownWithoutMore(failed.id(), joining.place().address())));
         return steps;
@@ -171,17 +172,17 @@ public final class ReplaceMember extends BuiltInRunbook {
 
     /// Removes the member before stopping it. Only a running member's data can be compared, and the comparison is
     /// repeated right before the point of no return.
-    private static List<Step> removeThenStop(PlanContext now, Member odd, Joining joining) {
+    private static List<Step> removeThenStop(PlanContext now, Member odd, JoinSteps joining) {
         var steps = new ArrayList<Step>();
-        steps.add(now.backup());
+        steps.add(now.snapshotStep());
         if (now.mayLead(odd)) {
             steps.add(now.moveLeaderFrom(odd));
         }
-        steps.add(now.remove(odd, new DataCheck.OutsideMajority(odd.id())));
+        steps.add(now.removeMember(odd, new DataCheck.OutsideMajority(odd.id())));
         if (now.health().isCorrupt()) {
             steps.add(now.disarmCorrupt(now.health().agreeing().size()));
         }
-        steps.add(joining.fence(new ClusterCheck.Absent(odd.id())).forGood());
+        steps.add(joining.stopAndMask(new ClusterCheck.Absent(odd.id())).forGood());
         return steps;
     }
 }

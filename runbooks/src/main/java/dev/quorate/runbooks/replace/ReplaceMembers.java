@@ -12,15 +12,15 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.guards.DataLossGuards;
+import dev.quorate.runbooks.guards.LearnerPromotion;
+import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.DataGuards;
-import dev.quorate.runbooks.steps.Learners;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.SimplerRemedies;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
     public Planned plan(Ask ask, ClusterState seen) {
         return ask.targets("X").size() == 1 && ask.targets("Y").isEmpty()
                 ? new ReplaceMember().plan(ask, seen)
-                : Plans.withQuorum(ask, seen, ReplaceMembers::plan);
+                : PlanPipeline.planWithQuorum(ask, seen, ReplaceMembers::plan);
     }
 
     private static Planned plan(PlanContext now) {
@@ -60,19 +60,21 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 case Target.One(var member) -> dead.add(member);
             }
         }
-        var refusals = new Refusals("I did not plan to replace "
+        var refusals = new RefusalFactory("I did not plan to replace "
                 + dead.stream().map(Member::where).collect(Collectors.joining(" and ")) + ".");
         var hosts = now.ask().targets("Y").isEmpty()
                 ? dead.stream().map(Member::address).toList()
-                : now.ask().targets("Y").stream().map(now::hostNamed).toList();
+                : now.ask().targets("Y").stream().map(now::resolveHost).toList();
         return checkArguments(refusals, dead, hosts)
                 .or(() -> firstRefusal(dead, member -> refuseUnlessDead(now, refusals, member)))
-                .or(() -> firstRefusal(dead, member -> new DataGuards(refusals, now).keeps(member.address())))
-                .or(() -> new SimplerRemedies(refusals, now.seen()).ofCluster())
+                .or(() -> firstRefusal(
+                        dead, member -> new DataLossGuards(refusals, now).refuseIfUniqueData(member.address())))
+                .or(() -> new RootCauseGuards(refusals, now.seen()).checkCluster())
                 .or(() -> refuseIfOthersDown(now, refusals, dead))
-                .or(() -> new Learners(now, refusals).forgotten())
+                .or(() -> new LearnerPromotion(now, refusals).refusePendingLearner())
                 .or(() -> checkQuorumGuard(now, refusals, dead))
-                .or(() -> ByHand.of(now.seen(), refusals).map(_ -> refuseWithoutLogin(refusals, dead)))
+                .or(() ->
+                        ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(_ -> refuseWithoutLogin(refusals, dead)))
                 .or(() -> firstRefusal(hosts, host -> refuseUnconfiguredHost(now, refusals, host)))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> new MultiReplacePlanner(now, refusals, dead, hosts).plan());
@@ -82,39 +84,39 @@ public final class ReplaceMembers extends BuiltInRunbook {
         return all.stream().flatMap(one -> guard.apply(one).stream()).findFirst();
     }
 
-    private static Optional<Refusal> checkArguments(Refusals refusals, List<Member> dead, List<Address> hosts) {
+    private static Optional<Refusal> checkArguments(RefusalFactory refusals, List<Member> dead, List<Address> hosts) {
         if (Set.copyOf(dead).size() < dead.size() || Set.copyOf(hosts).size() < hosts.size()) {
-            return Optional.of(refusals.no("A member or a host is named twice.", "Name each once."));
+            return Optional.of(refusals.refuse("A member or a host is named twice.", "Name each once."));
         }
         return dead.size() == hosts.size()
                 ? Optional.empty()
-                : Optional.of(refusals.no(
+                : Optional.of(refusals.refuse(
                         "Each member needs exactly one host after `with`.",
                         "Name as many hosts as members, with commas between. A member's own host may be one of them."));
     }
 
-    private static Optional<Refusal> refuseUnlessDead(PlanContext now, Refusals refusals, Member member) {
+    private static Optional<Refusal> refuseUnlessDead(PlanContext now, RefusalFactory refusals, Member member) {
         var at = member.address();
         if (member.learner()) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     at + " is a learner and has no vote to replace.", Remedy.ofCommand(BotCommand.remove(at))));
         }
         if (now.seen().answeringAs(member.id()).isPresent()) {
             var hosts = now.ask().targets("Y");
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     at + " answers, and this plan is for dead members.",
                     hosts.size() == 1 && now.health().healthy(member)
                             ? Remedy.ofCommand(
                                     "A move adds the new host first.",
-                                    BotCommand.move(at, now.hostNamed(hosts.getFirst())))
+                                    BotCommand.move(at, now.resolveHost(hosts.getFirst())))
                             : Remedy.diagnose(at)));
         }
-        if (now.leads(member)) {
-            return Optional.of(refusals.no(
+        if (now.isLeader(member)) {
+            return Optional.of(refusals.refuse(
                     at + " does not answer me, but the others follow it as their leader.", Remedy.diagnose(at)));
         }
         return member.started() && !RemoveMember.mayHaveEndpoint(now, member)
-                ? Optional.of(refusals.no(
+                ? Optional.of(refusals.refuse(
                         "No endpoint in my configuration is at " + at + ", so it may be alive.",
                         Remedy.beforeAskingAgain(
                                 "Add it to the cluster's `endpoints`, and run `systemctl reload quorate`.")))
@@ -122,17 +124,17 @@ public final class ReplaceMembers extends BuiltInRunbook {
     }
 
     /// etcd adds no member while a voter is down.
-    private static Optional<Refusal> refuseIfOthersDown(PlanContext now, Refusals refusals, List<Member> dead) {
+    private static Optional<Refusal> refuseIfOthersDown(PlanContext now, RefusalFactory refusals, List<Member> dead) {
         return now.health().voters().stream()
                 .filter(voter -> !now.health().healthy(voter) && !dead.contains(voter))
                 .findFirst()
-                .map(other -> refusals.no(
+                .map(other -> refusals.refuse(
                         other.where() + " is down too, and no member can join until it is back or removed.",
                         "Ask " + BotCommand.diagnose(other.address())
                                 + ". If it is lost too, name it with the others, with commas between."));
     }
 
-    private static Optional<Refusal> checkQuorumGuard(PlanContext now, Refusals refusals, List<Member> dead) {
+    private static Optional<Refusal> checkQuorumGuard(PlanContext now, RefusalFactory refusals, List<Member> dead) {
         var left = now.health();
         for (var member : MultiReplacePlanner.inOrderOfRemoval(dead)) {
             var refusal = refusals.checkChange(
@@ -145,25 +147,25 @@ public final class ReplaceMembers extends BuiltInRunbook {
             left = left.without(member.id());
         }
         return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
-                ? Optional.of(refusals.no(
+                ? Optional.of(refusals.refuse(
                         "The healthy members hold different data: " + different.words() + ".", different.remedy()))
                 : Optional.empty();
     }
 
-    private static Refusal refuseWithoutLogin(Refusals refusals, List<Member> dead) {
+    private static Refusal refuseWithoutLogin(RefusalFactory refusals, List<Member> dead) {
         var remedy = Remedy.of(List.of());
         for (var member : dead) {
             remedy = remedy.thenCommand("Remove " + member.where() + ".", BotCommand.remove(member.address()));
         }
-        return refusals.no(
+        return refusals.refuse(
                 "I have no SSH login for this cluster, so I cannot start a new member.",
                 remedy.thenByHand("Then `add member` prints the commands for a new host."));
     }
 
-    private static Optional<Refusal> refuseUnconfiguredHost(PlanContext now, Refusals refusals, Address host) {
+    private static Optional<Refusal> refuseUnconfiguredHost(PlanContext now, RefusalFactory refusals, Address host) {
         return now.seen().host(host).isPresent()
                 ? Optional.empty()
-                : Optional.of(refusals.no(
+                : Optional.of(refusals.refuse(
                         host + " is not in my configuration, and I connect only to configured hosts.",
                         "Add `hosts: {\"" + host + "\": {}}` below `"
                                 + now.ask().cluster() + ":` in my configuration, or add it to the `hosts` there."

@@ -12,10 +12,10 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.runbooks.steps.Learners;
+import dev.quorate.runbooks.guards.LearnerPromotion;
+import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.SimplerRemedies;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,9 +28,9 @@ final class ReplacementGuards {
         return refuseIfHealthy(now, failed)
                 .or(() -> refuseIfLearner(failed))
                 .or(() -> refuseIfStillLeader(now.seen(), health, failed))
-                .or(() -> new SimplerRemedies(refusalsFor(failed), now.seen()).ofCluster())
+                .or(() -> new RootCauseGuards(refusalsFor(failed), now.seen()).checkCluster())
                 .or(() -> refuseIfAnotherIsDown(health, failed))
-                .or(() -> new Learners(now, refusalsFor(failed)).forgotten())
+                .or(() -> new LearnerPromotion(now, refusalsFor(failed)).refusePendingLearner())
                 .or(() -> refuseIfAnotherDiverges(now, failed))
                 .or(() -> checkQuorumGuard(now, failed));
     }
@@ -151,14 +151,14 @@ final class ReplacementGuards {
     /// Checks that the successor could be added. Otherwise the member is not removed.
     private static Optional<Guard.Objection> objectionToRejoin(PlanContext now, Member failed, Url url) {
         var left = now.health().without(failed.id());
-        return Guard.objection(now.adding(url), hasDivergentData(now, failed) ? left.disarmed() : left, url);
+        return Guard.objection(now.addMemberChange(url), hasDivergentData(now, failed) ? left.disarmed() : left, url);
     }
 
     private static Optional<Refusal> refuse(Member member, String why, Remedy remedy) {
-        return Optional.of(refusalsFor(member).no(why, remedy));
+        return Optional.of(refusalsFor(member).refuse(why, remedy));
     }
 
-    static Refusals refusalsFor(Member member) {
-        return new Refusals("I did not plan to replace " + member.where() + ".");
+    static RefusalFactory refusalsFor(Member member) {
+        return new RefusalFactory("I did not plan to replace " + member.where() + ".");
     }
 }

@@ -7,9 +7,9 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
-import dev.quorate.runbooks.steps.DataGuards;
+import dev.quorate.runbooks.guards.DataLossGuards;
+import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.PlanContext;
 import java.util.Optional;
 
@@ -26,10 +26,10 @@ final class ReplacementRemarks {
             remarks.add(describeCause(now.health(), failed, place.unit()));
         }
         if (!ReplacementGuards.hasDivergentData(now, failed)) {
-            place.observedData()
+            place.dataFacts()
                     .flatMap(data -> adviseOnManualStart(new Copies(now.seen(), now.health()), place, data))
                     .ifPresent(remarks::add);
-            DataGuards.unconfirmed(now, failed)
+            DataLossGuards.warnOfUnconfirmedWrites(now, failed)
                     .ifPresent(doubt -> remarks.add(doubt + ". The old data is moved aside, not deleted."));
         }
         if (failed.peerUrls().size() > 1) {
@@ -74,8 +74,8 @@ final class ReplacementRemarks {
                     + ". If somebody put back an old copy of its data, do not start it again: that copy lacks"
                     + " writes that it had acknowledged.");
         }
-        var isConfirmed = data.database().filter(DataGuards::isUnconfirmed).isEmpty();
-        return log.map(_ -> DataGuards.isCopy(data)
+        var isConfirmed = data.database().filter(DataLossGuards::isUnconfirmed).isEmpty();
+        return log.map(_ -> DataLossGuards.isOlderCopy(data)
                 ? "The data on " + place.address()
                         + " is an older copy that was put back. Do not start etcd there: it lacks writes that it had"
                         + " acknowledged."

@@ -10,14 +10,14 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.HostWarnings;
+import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.SimplerRemedies;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,27 +33,28 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
                 .filter(stray -> ask.target("X")
                         .in(stray.health(), new PlanContext(ask, stray.rest(), stray.health()).hostNames())
                         .equals(new Target.One(stray.member())))
-                .map(stray -> Plans.withQuorum(ask, stray.rest(), new StrayMemberPlanner(ask, seen, stray)::plan));
+                .map(stray ->
+                        PlanPipeline.planWithQuorum(ask, stray.rest(), new StrayMemberPlanner(ask, seen, stray)::plan));
     }
 
     private Planned plan(PlanContext now) {
         var member = stray.member();
         var refusals = ReplacementGuards.refusalsFor(member);
         if (!stray.canRejoin()) {
-            return refusals.no(
+            return refusals.refuse(
                     stray.host() + " runs a cluster of its own, and its data may be the one to keep. " + stray.words(),
                     Remedy.diagnose(stray.host()).withCaution("Delete nothing."));
         }
         var url = member.peerUrls().getFirst();
-        return EtcdHost.at(stray.host(), stray.rest(), refusals, place -> {
+        return EtcdHost.planOnHost(stray.host(), stray.rest(), refusals, place -> {
             var guards = new HostGuards(refusals, stray.rest(), place);
             return ReplacementGuards.findRefusal(now, member)
-                    .or(guards::unit)
-                    .or(guards::directory)
-                    .or(guards::space)
-                    .or(() -> new SimplerRemedies(refusals, stray.rest()).onHost(place))
+                    .or(guards::checkUnit)
+                    .or(guards::checkDataDirectory)
+                    .or(guards::checkSpace)
+                    .or(() -> new RootCauseGuards(refusals, stray.rest()).checkHost(place))
                     .<Planned>map(refusal -> refusal)
-                    .orElseGet(() -> Plans.joining(
+                    .orElseGet(() -> PlanPipeline.planJoin(
                             now,
                             refusals,
                             place,
@@ -63,19 +64,19 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
         });
     }
 
-    private Plan plan(PlanContext now, Joining joining) {
+    private Plan plan(PlanContext now, JoinSteps joining) {
         var at = stray.host();
         var notAhead = new CureCheck.NotAhead(at);
         var steps = new ArrayList<>(List.of(
-                HostSteps.hold(joining.place(), Risk.CHANGING, notAhead),
-                VerifySteps.that(ask, "Compare the revision on " + at + " with the others", notAhead, 60),
-                now.backup(),
-                now.remove(
+                HostSteps.holdStopped(joining.place(), Risk.CHANGING, notAhead),
+                VerifySteps.waitUntil(ask, "Compare the revision on " + at + " with the others", notAhead, 60),
+                now.snapshotStep(),
+                now.removeMember(
                         stray.member(),
                         new ClusterCheck.StillDown(stray.member().id()))));
-        steps.addAll(joining.toVoterInItsPlace());
+        steps.addAll(joining.joinAsReplacement());
         steps.add(now.verifyHealth(now.health().voters().size()));
-        steps.addAll(joining.tidy());
+        steps.addAll(joining.cleanUpSteps());
         var remarks = new ArrayList<>(List.of(
                 at + " runs a cluster of its own. " + stray.words(),
                 "What clients wrote to " + at

@@ -20,17 +20,17 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.guards.DataLossGuards;
+import dev.quorate.runbooks.guards.HostGuards;
+import dev.quorate.runbooks.guards.HostWarnings;
+import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostGuards;
-import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.Leftovers;
-import dev.quorate.runbooks.steps.MemberRemoval;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.RemovalSteps;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,26 +52,27 @@ public final class RemoveMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> now.planForTarget(RemoveMember::planFor));
+        return PlanPipeline.planWithQuorum(ask, seen, now -> now.planForTarget(RemoveMember::planFor));
     }
 
     private static Planned planFor(PlanContext now, Member member) {
-        var refusals = new Refusals("I did not plan to remove " + member.where() + ".");
-        return new DataGuards(refusals, now)
-                .keeps(member.address())
+        var refusals = new RefusalFactory("I did not plan to remove " + member.where() + ".");
+        return new DataLossGuards(refusals, now)
+                .refuseIfUniqueData(member.address())
                 .or(() -> BlockingFindings.findDefrag(member.address(), now.seen())
                         .map(refusals::forCause))
                 .or(() -> checkQuorumGuard(now, refusals, member))
-                .or(() ->
-                        now.health().healthy(member) ? new DataGuards(refusals, now).unlike(member) : Optional.empty())
+                .or(() -> now.health().healthy(member)
+                        ? new DataLossGuards(refusals, now).refuseIfDataDiffers(member)
+                        : Optional.empty())
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> planByHost(now, refusals, member));
     }
 
-    private static Planned planByHost(PlanContext now, Refusals refusals, Member member) {
+    private static Planned planByHost(PlanContext now, RefusalFactory refusals, Member member) {
         var at = member.address();
         if (now.seen().facts(at).map(HostView.Facts::owner).orElse(null) instanceof HostView.Foreign(var manager)) {
-            return refusals.foreign(at, manager);
+            return refusals.foreignManager(at, manager);
         }
         return now.seen()
                 .host(at)
@@ -81,32 +82,32 @@ public final class RemoveMember extends BuiltInRunbook {
                 .orElseGet(() -> planWithoutHost(now, refusals, member));
     }
 
-    private static Optional<Refusal> checkQuorumGuard(PlanContext now, Refusals refusals, Member member) {
+    private static Optional<Refusal> checkQuorumGuard(PlanContext now, RefusalFactory refusals, Member member) {
         if (member.voter() && now.health().voters().size() == 1) {
-            return Optional.of(refusals.no(
+            return Optional.of(refusals.refuse(
                     member.where() + " is the only voter.",
                     "A cluster needs at least one voter. To shut it down, stop etcd there."));
         }
-        if (!now.leads(member)) {
+        if (!now.isLeader(member)) {
             return checkQuorumGuard(now.health(), refusals, member);
         }
         return now.nextLeader(member)
                 .map(heir -> checkLeaderStop(now, refusals, member)
                         .or(() -> checkQuorumGuard(now.health().ledBy(heir.id()), refusals, member)))
-                .orElseGet(() -> Optional.of(refusals.no(
+                .orElseGet(() -> Optional.of(refusals.refuse(
                         member.where() + " is the leader, and no other voter can take over.",
                         "Bring back another voter first.")));
     }
 
     /// If leadership cannot be moved, the leader is stopped before its removal, so the cluster must be able to spare
     /// it.
-    private static Optional<Refusal> checkLeaderStop(PlanContext now, Refusals refusals, Member member) {
+    private static Optional<Refusal> checkLeaderStop(PlanContext now, RefusalFactory refusals, Member member) {
         return now.generation() == Generation.V2
                 ? Guard.objection(
                                 new Change.Stop(member.id()),
                                 now.health(),
                                 member.peerUrls().getFirst())
-                        .map(objection -> refusals.no(
+                        .map(objection -> refusals.refuse(
                                 member.where() + " is the leader, and etcd " + now.version()
                                         + " cannot move leadership, so I would have to stop it first. "
                                         + objection.why(),
@@ -114,14 +115,15 @@ public final class RemoveMember extends BuiltInRunbook {
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> checkQuorumGuard(ClusterHealth.Clear health, Refusals refusals, Member member) {
+    private static Optional<Refusal> checkQuorumGuard(
+            ClusterHealth.Clear health, RefusalFactory refusals, Member member) {
         return refusals.checkChange(
                 new Change.RemoveMember(member.id()), health, member.peerUrls().getFirst());
     }
 
-    private static Planned planOnHost(PlanContext now, Refusals refusals, Member member, EtcdHost place) {
+    private static Planned planOnHost(PlanContext now, RefusalFactory refusals, Member member, EtcdHost place) {
         var guards = new HostGuards(refusals, now.seen(), place);
-        return Leftovers.orElse(
+        return LeftoverCleanupPlanner.cleanUpOrElse(
                 now,
                 place.address(),
                 () -> guards.checkMember(member, now.health())
@@ -143,14 +145,15 @@ public final class RemoveMember extends BuiltInRunbook {
 
     /// Whether a unit other than the one found runs the member. One that never started may just have wrong settings.
     private static boolean runsInAnotherUnit(HostGuards guards, Member member) {
-        return member.started() && guards.runs(member.peerUrls().getFirst()).isPresent();
+        return member.started()
+                && guards.checkRunsMember(member.peerUrls().getFirst()).isPresent();
     }
 
-    private static Planned planWithoutHost(PlanContext now, Refusals refusals, Member member) {
+    private static Planned planWithoutHost(PlanContext now, RefusalFactory refusals, Member member) {
         if (now.health().healthy(member)) {
-            return ByHand.of(now.seen(), refusals)
-                    .map(hands -> hands.remove(now, member))
-                    .orElseGet(() -> refusals.no(
+            return ManualProcedure.ifNoSshLogin(now.seen(), refusals)
+                    .map(hands -> hands.removeMember(now, member))
+                    .orElseGet(() -> refusals.refuse(
                             "etcd on " + member.where()
                                     + " is running, and I cannot work on its host. etcd would keep running there after"
                                     + " the removal.",
@@ -158,7 +161,7 @@ public final class RemoveMember extends BuiltInRunbook {
                                     "Make its host reachable for me (see `health`), or stop etcd there.")));
         }
         return member.started() && !mayHaveEndpoint(now, member)
-                ? refusals.no(
+                ? refusals.refuse(
                         "No endpoint in my configuration is at " + member.where()
                                 + ". So I cannot ask that member, and it may be alive.",
                         Remedy.beforeAskingAgain(
@@ -177,13 +180,13 @@ public final class RemoveMember extends BuiltInRunbook {
 
     private static Plan plan(PlanContext now, Member member, Optional<EtcdHost> place) {
         var steps = new ArrayList<Step>();
-        steps.add(now.backupBefore(member));
-        if (now.health().healthy(member) && member.voter() && !DataGuards.hasLess(now, member)) {
-            steps.add(
-                    VerifySteps.sameData(now.ask(), now.health().healthyVoters().size()));
+        steps.add(now.snapshotStepBefore(member));
+        if (now.health().healthy(member) && member.voter() && !DataLossGuards.isBehindMajority(now, member)) {
+            steps.add(VerifySteps.compareData(
+                    now.ask(), now.health().healthyVoters().size()));
         }
         steps.addAll(removalSteps(now, member, place));
-        steps.add(now.verifyWithout(member));
+        steps.add(now.verifyAfterRemoval(member));
         return now.plan(
                 "remove member " + member.where() + " from " + now.ask().cluster(),
                 place.map(EtcdHost::focus).stream().toList(),
@@ -192,14 +195,16 @@ public final class RemoveMember extends BuiltInRunbook {
     }
 
     private static List<Step> removalSteps(PlanContext now, Member member, Optional<EtcdHost> place) {
-        var retiring = new MemberRemoval(now, member, place);
+        var retiring = new RemovalSteps(now, member, place);
         var asApproved =
                 now.health().healthy(member) ? stillBehindCheck(now, member) : stillDownCheck(now, member, place);
-        return now.mayLead(member) ? retiring.removingLeader(asApproved) : retiring.removing(asApproved);
+        return now.mayLead(member) ? retiring.removeLeader(asApproved) : retiring.removeFollower(asApproved);
     }
 
     private static Check stillBehindCheck(PlanContext now, Member member) {
-        return DataGuards.hasLess(now, member) ? new DataCheck.OutsideMajority(member.id()) : new Check.Anything();
+        return DataLossGuards.isBehindMajority(now, member)
+                ? new DataCheck.OutsideMajority(member.id())
+                : new Check.Anything();
     }
 
     /// Compares the host's data once more, if the host can be inspected. Not for etcd 2: its log cannot be read
@@ -215,7 +220,7 @@ public final class RemoveMember extends BuiltInRunbook {
         if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
             remarks.add(member.where() + " is down: " + why + ".");
         }
-        DataGuards.unconfirmed(now, member)
+        DataLossGuards.warnOfUnconfirmedWrites(now, member)
                 .ifPresent(doubt -> remarks.add(doubt + ". The old data is moved aside, not deleted."));
         if (member.learner()) {
             remarks.add(member.where() + " is a learner and has no vote.");

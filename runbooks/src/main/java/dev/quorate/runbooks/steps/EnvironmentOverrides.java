@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 /// Overrides for units configured by variables and flags. Removes bootstrap flags from ExecStart, unsets bootstrap
 /// variables, and puts the new values into the environment: since 3.4 a flag together with its variable is fatal. If
 /// the unit reads an EnvironmentFile, the values go into another one after it, because a file overrides a variable.
-record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts unit, String stamp) {
-    Overrides.Made with(Bootstrap bootstrap) {
+record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFacts unit, String stamp) {
+    UnitOverrides.Result forJoining(BootstrapSettings bootstrap) {
         if (!Address.isValid(bootstrap.name())) {
-            return new Overrides.Unfit(refusals.no(
+            return new UnitOverrides.Refused(refusals.refuse(
                     unit.name() + " on " + at
                             + " gives the member a name that would have to be quoted. I cannot write such a"
                             + " name into its settings safely.",
@@ -32,30 +32,31 @@ record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts un
         if (!named) {
             settings.put("ETCD_NAME", bootstrap.name());
         }
-        var dropped = isBootstrap(!named)
-                .or(flag -> flag.startsWith("-") && bootstrap.more().containsKey(Bootstrap.variable(flag)));
-        return fitting(
+        var dropped = bootstrapFlagFilter(!named)
+                .or(flag -> flag.startsWith("-") && bootstrap.more().containsKey(BootstrapSettings.toVariable(flag)));
+        return buildWithoutFlags(
                 dropped, bootstrap.more().isEmpty() ? "bootstrap flags" : "bootstrap or quota flags", arguments -> {
                     var unset = unit.environment().keySet().stream()
-                            .filter(variable -> Bootstrap.hasVariable(variable) && !settings.containsKey(variable))
+                            .filter(variable ->
+                                    BootstrapSettings.isBootstrapVariable(variable) && !settings.containsKey(variable))
                             .toList();
-                    return made(settings, unset, arguments);
+                    return buildOverrides(settings, unset, arguments);
                 });
     }
 
-    Overrides.Made forced(SortedMap<String, String> settings) {
-        return fitting(
-                flag -> settings.containsKey(Bootstrap.variable(flag)),
+    UnitOverrides.Result forSingleStart(SortedMap<String, String> settings) {
+        return buildWithoutFlags(
+                flag -> settings.containsKey(BootstrapSettings.toVariable(flag)),
                 "flags of the lone start",
-                arguments -> made(settings, List.of(), arguments));
+                arguments -> buildOverrides(settings, List.of(), arguments));
     }
 
     /// Makes the override with these flags removed from ExecStart, wherever they appear in it.
-    private Overrides.Made fitting(
-            Predicate<String> dropped, String what, Function<List<String>, Overrides.Made> made) {
+    private UnitOverrides.Result buildWithoutFlags(
+            Predicate<String> dropped, String what, Function<List<String>, UnitOverrides.Result> made) {
         var arguments = unit.shellText()
-                .map(text -> withoutIn(text, dropped))
-                .orElseGet(() -> without(unit.arguments(), dropped));
+                .map(text -> removeFromShellText(text, dropped))
+                .orElseGet(() -> removeFlags(unit.arguments(), dropped));
         var started = unit.expanded(arguments);
         var left = started.stream()
                 .map(word -> word.split("=", 2)[0])
@@ -64,7 +65,7 @@ record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts un
                 .toList();
         return left.isEmpty()
                 ? made.apply(arguments)
-                : new Overrides.Unfit(refusals.no(
+                : new UnitOverrides.Refused(refusals.refuse(
                         unit.name() + " on " + at + " has " + what + " in "
                                 + (unit.shellText().isPresent()
                                         ? "the text of its `sh -c`."
@@ -72,49 +73,56 @@ record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts un
                                 + " I have to change them for one start, and cannot do that there.",
                         Remedy.beforeAskingAgain("Take " + String.join(", ", left) + " out of there, and write "
                                 + left.stream()
-                                        .map(flag -> "`Environment=\"" + Bootstrap.variable(flag) + "=VALUE\"`")
+                                        .map(flag ->
+                                                "`Environment=\"" + BootstrapSettings.toVariable(flag) + "=VALUE\"`")
                                         .collect(Collectors.joining(", "))
                                 + " with the same value into a drop-in (`systemctl edit " + unit.name() + "`).")));
     }
 
-    private Overrides.Made made(SortedMap<String, String> settings, List<String> unset, List<String> arguments) {
-        if (!arguments.equals(unit.arguments()) && !arguments.stream().allMatch(Overrides::canBeQuoted)) {
-            return Overrides.unfit(
+    private UnitOverrides.Result buildOverrides(
+            SortedMap<String, String> settings, List<String> unset, List<String> arguments) {
+        if (!arguments.equals(unit.arguments()) && !arguments.stream().allMatch(UnitOverrides::canBeQuoted)) {
+            return UnitOverrides.refuseOverride(
                     refusals, at, unit, "has bootstrap flags on an ExecStart with characters that I cannot rewrite");
         }
         var environment = new TreeMap<>(unit.environment());
         unset.forEach(environment::remove);
         environment.putAll(settings);
-        var path = Overrides.dropIn(unit, stamp);
+        var path = UnitOverrides.dropInPath(unit, stamp);
         var companion = unit.environmentFiles().isEmpty()
-                ? Optional.<Overrides.Companion>empty()
-                : Optional.of(new Overrides.Companion(
-                        Overrides.settingsFile(stamp, ".env"), "root", lines(settings, "", "")));
-        return new Overrides.Fit(new Overrides(
+                ? Optional.<UnitOverrides.SettingsFile>empty()
+                : Optional.of(new UnitOverrides.SettingsFile(
+                        UnitOverrides.settingsFilePath(stamp, ".env"), "root", renderAssignments(settings, "", "")));
+        return new UnitOverrides.Built(new UnitOverrides(
                 path,
-                content(settings, unset, arguments, companion),
+                renderDropIn(settings, unset, arguments, companion),
                 companion,
                 new HostCheck.Computed(
-                        at, unit.name(), environment, arguments, Overrides.loadedWith(unit, path), new TreeMap<>())));
+                        at,
+                        unit.name(),
+                        environment,
+                        arguments,
+                        UnitOverrides.dropInOrderWith(unit, path),
+                        new TreeMap<>())));
     }
 
-    private String content(
+    private String renderDropIn(
             SortedMap<String, String> settings,
             List<String> unset,
             List<String> arguments,
-            Optional<Overrides.Companion> companion) {
-        var text = new StringBuilder(Overrides.header());
+            Optional<UnitOverrides.SettingsFile> companion) {
+        var text = new StringBuilder(UnitOverrides.dropInHeader());
         if (!arguments.equals(unit.arguments())) {
-            text.append(Overrides.execStart(arguments));
+            text.append(UnitOverrides.renderExecStart(arguments));
         }
         unset.forEach(key -> text.append("UnsetEnvironment=").append(key).append('\n'));
         return text.append(companion
                         .map(file -> "EnvironmentFile=" + file.path() + "\n")
-                        .orElseGet(() -> lines(escaped(settings), "Environment=\"", "\"")))
+                        .orElseGet(() -> renderAssignments(escapePercent(settings), "Environment=\"", "\"")))
                 .toString();
     }
 
-    private static String lines(SortedMap<String, String> settings, String before, String after) {
+    private static String renderAssignments(SortedMap<String, String> settings, String before, String after) {
         var text = new StringBuilder();
         settings.forEach((key, value) -> text.append(before)
                 .append(key)
@@ -126,25 +134,26 @@ record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts un
     }
 
     /// A percent sign begins a specifier in a unit, and in an EnvironmentFile it does not.
-    private static SortedMap<String, String> escaped(SortedMap<String, String> settings) {
+    private static SortedMap<String, String> escapePercent(SortedMap<String, String> settings) {
         var escaped = new TreeMap<String, String>();
         settings.forEach((key, value) -> escaped.put(key, value.replace("%", "%%")));
         return escaped;
     }
 
     /// Removes the flags from the text of `sh -c`, which is a single argument.
-    private List<String> withoutIn(String text, Predicate<String> dropped) {
+    private List<String> removeFromShellText(String text, Predicate<String> dropped) {
         return unit.arguments().stream()
-                .map(word -> word.equals(text) ? ShellText.without(dropped, text) : word)
+                .map(word -> word.equals(text) ? ShellFlagRemover.removeFlags(dropped, text) : word)
                 .toList();
     }
 
     /// Matches the bootstrap flags, and the name flag if a different name goes into the environment.
-    private static Predicate<String> isBootstrap(boolean renamed) {
-        return flag -> Bootstrap.hasFlag(flag) || (renamed && (flag.equals("--name") || flag.equals("-name")));
+    private static Predicate<String> bootstrapFlagFilter(boolean renamed) {
+        return flag ->
+                BootstrapSettings.isBootstrapFlag(flag) || (renamed && (flag.equals("--name") || flag.equals("-name")));
     }
 
-    static List<String> without(List<String> arguments, Predicate<String> dropped) {
+    static List<String> removeFlags(List<String> arguments, Predicate<String> dropped) {
         var kept = new ArrayList<String>();
         for (var i = 0; i < arguments.size(); i++) {
             var argument = arguments.get(i);
@@ -152,7 +161,7 @@ record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts un
             var flag = assigned < 0 ? argument : argument.substring(0, assigned);
             if (!dropped.test(flag)) {
                 kept.add(argument);
-            } else if (assigned < 0 && Bootstrap.takesWord(flag) && i + 1 < arguments.size()) {
+            } else if (assigned < 0 && BootstrapSettings.takesValue(flag) && i + 1 < arguments.size()) {
                 i++;
             }
         }

@@ -13,13 +13,14 @@ import java.util.function.Function;
 /// A host that steps can work on: reached, with a unit of systemd that owns etcd.
 public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     /// Makes the plan for the host at this address, or refuses if the host cannot be worked on.
-    public static Planned at(Address address, ClusterState seen, Refusals refusals, Function<EtcdHost, Planned> plan) {
+    public static Planned planOnHost(
+            Address address, ClusterState seen, RefusalFactory refusals, Function<EtcdHost, Planned> plan) {
         return switch (seen.host(address).orElse(null)) {
             case null -> refusals.hostUnknown(address);
             case HostView.Unreached unreached -> refusals.hostUnreached(unreached);
             case HostView.Reached reached ->
                 switch (reached.facts().owner()) {
-                    case HostView.Foreign(var name) -> refusals.foreign(address, name);
+                    case HostView.Foreign(var name) -> refusals.foreignManager(address, name);
                     case HostView.Nobody(var why) -> refusals.noUnit(address, why);
                     case HostView.Unit(var unit) -> plan.apply(new EtcdHost(reached, unit));
                 };
@@ -34,7 +35,7 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     }
 
     /// Returns the host of this view if it holds this member's data.
-    static Optional<EtcdHost> holding(Optional<HostView> view, MemberId member) {
+    static Optional<EtcdHost> findHolderOf(Optional<HostView> view, MemberId member) {
         return view.flatMap(EtcdHost::of)
                 .filter(place ->
                         place.wal().filter(log -> log.member().equals(member)).isPresent());
@@ -48,24 +49,24 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
         return host.facts();
     }
 
-    public Optional<HostView.DataDirectory> observedData() {
+    public Optional<HostView.DataDirectory> dataFacts() {
         return host.facts().data();
     }
 
     /// Returns whose write-ahead log the data directory holds, if it holds one.
     public Optional<HostView.WalIdentity> wal() {
-        return observedData().flatMap(HostView.DataDirectory::wal);
+        return dataFacts().flatMap(HostView.DataDirectory::wal);
     }
 
     /// Returns the data directory. Call it only after the guards have checked that there is one.
-    public String data() {
-        return observedData().orElseThrow().path();
+    public String dataDirectory() {
+        return dataFacts().orElseThrow().path();
     }
 
     /// Returns the owner of the data. The directory's owner wins over the unit's user, because a wrapper may drop
     /// privileges.
-    public String owner() {
-        return observedData()
+    public String dataOwner() {
+        return dataFacts()
                 .map(HostView.DataDirectory::owner)
                 .filter(owner -> !owner.isEmpty())
                 .or(() -> Optional.of(unit.user()).filter(user -> !user.isEmpty()))
@@ -79,17 +80,18 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
 
     /// Whether an undo should start etcd here again: it runs or systemd keeps restarting it, and it has data. A unit
     /// that somebody stopped stays stopped.
-    boolean comesBack() {
+    boolean restartsOnUndo() {
         return !unit.stopped()
-                && observedData().filter(HostView.DataDirectory::tellsWhoItIs).isPresent();
+                && dataFacts().filter(HostView.DataDirectory::tellsWhoItIs).isPresent();
     }
 
     /// A static pod whose manifest is outside kubelet's folder.
-    boolean isParked() {
+    boolean hasParkedManifest() {
         return unit.isPod() && !unit.startsAtBoot();
     }
 
     public HostFocus focus() {
-        return new HostFocus(address(), unit.name(), data(), unit.walDirectory().orElse(""));
+        return new HostFocus(
+                address(), unit.name(), dataDirectory(), unit.walDirectory().orElse(""));
     }
 }

@@ -17,16 +17,17 @@ import java.util.List;
 public final class HostSteps {
     private HostSteps() {}
 
-    public static Step fence(EtcdHost place, Risk risk, Check before) {
-        return fence(place, risk, before, release(place));
+    public static Step stopAndMask(EtcdHost place, Risk risk, Check before) {
+        return stopAndMask(place, risk, before, restartUndo(place));
     }
 
-    /// Like `fence`, but an undo leaves etcd stopped: next to the others it would lose the data that only it has.
-    public static Step hold(EtcdHost place, Risk risk, Check before) {
-        return fence(place, risk, before, leaveStopped(place));
+    /// Like `stopAndMask`, but an undo leaves etcd stopped: next to the others it would lose the data that only it
+    /// has.
+    public static Step holdStopped(EtcdHost place, Risk risk, Check before) {
+        return stopAndMask(place, risk, before, unmaskOnlyUndo(place));
     }
 
-    private static Step fence(EtcdHost place, Risk risk, Check before, Undo undo) {
+    private static Step stopAndMask(EtcdHost place, Risk risk, Check before, Undo undo) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -69,7 +70,7 @@ public final class HostSteps {
     }
 
     /// Stops and masks the unit of a member that is still voting.
-    public static Step stop(EtcdHost place, Member member, Check before) {
+    public static Step stopVoter(EtcdHost place, Member member, Check before) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -79,7 +80,7 @@ public final class HostSteps {
                 before,
                 new Action.StopMember(at, unit, member.id()),
                 new HostCheck.Fenced(at, unit),
-                release(place),
+                restartUndo(place),
                 30);
     }
 
@@ -99,19 +100,19 @@ public final class HostSteps {
 
     /// An observation at undo time decides whether etcd is really started: never next to a cluster that lacks its
     /// data.
-    private static Undo release(EtcdHost place) {
+    private static Undo restartUndo(EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();
         var hasLog = place.wal().isPresent();
-        return place.comesBack() || place.isParked()
+        return place.restartsOnUndo() || place.hasParkedManifest()
                 ? new Undo.By(
                         hasLog ? "start etcd on " + at + " again, if that is safe" : "start etcd on " + at + " again",
                         List.of(new Action.UnmaskAndStart(at, unit)),
                         new HostCheck.Unmasked(at, unit))
-                : leaveStopped(place);
+                : unmaskOnlyUndo(place);
     }
 
-    private static Undo leaveStopped(EtcdHost place) {
+    private static Undo unmaskOnlyUndo(EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();
         return new Undo.By(
@@ -120,19 +121,19 @@ public final class HostSteps {
                 new HostCheck.Unmasked(at, unit));
     }
 
-    public static Step setAside(EtcdHost place, String suffix, Risk risk) {
+    public static Step moveDataAside(EtcdHost place, String suffix, Risk risk) {
         var at = place.address();
-        var data = place.data();
+        var data = place.dataDirectory();
         var putBack = new Undo.By(
                 "move the data on " + at + " back",
                 List.of(new Action.PutBack(at, data, suffix)),
                 new HostCheck.NothingAside(at, data, suffix));
-        return setAside(place, suffix, risk, putBack);
+        return moveDataAside(place, suffix, risk, putBack);
     }
 
-    static Step setAside(EtcdHost place, String suffix, Risk risk, Undo undo) {
+    static Step moveDataAside(EtcdHost place, String suffix, Risk risk, Undo undo) {
         var at = place.address();
-        var data = place.data();
+        var data = place.dataDirectory();
         return new Step(
                 "Move the data in " + data + " aside on " + at,
                 risk,
@@ -145,9 +146,9 @@ public final class HostSteps {
     }
 
     /// A copy changes nothing that is there, so there is nothing to undo; it stays until somebody deletes it.
-    public static Step copy(EtcdHost place, String suffix, Risk risk) {
+    public static Step copyData(EtcdHost place, String suffix, Risk risk) {
         var at = place.address();
-        var data = place.data();
+        var data = place.dataDirectory();
         return new Step(
                 "Back up " + data + "/member on " + at,
                 risk,
@@ -160,9 +161,9 @@ public final class HostSteps {
     }
 
     /// Makes an etcd 2 backup. Like a copy, it changes no existing data.
-    public static Step backUp(EtcdHost place, String suffix, Check before, Risk risk) {
+    public static Step backUpV2Data(EtcdHost place, String suffix, Check before, Risk risk) {
         var at = place.address();
-        var data = place.data();
+        var data = place.dataDirectory();
         return new Step(
                 "Back up the v2 data on " + at + " with etcdctl backup",
                 risk,
@@ -174,7 +175,7 @@ public final class HostSteps {
                 1800);
     }
 
-    private static Step writeSettings(EtcdHost place, Overrides.Companion file, Risk risk) {
+    private static Step writeSettings(EtcdHost place, UnitOverrides.SettingsFile file, Risk risk) {
         var at = place.address();
         return new Step(
                 "Write a temporary settings file on " + at,
@@ -190,7 +191,7 @@ public final class HostSteps {
                 30);
     }
 
-    private static Step writeDropIn(EtcdHost place, Overrides overrides, Risk risk) {
+    private static Step writeDropIn(EtcdHost place, UnitOverrides overrides, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -227,7 +228,7 @@ public final class HostSteps {
 
     /// Installs the override and verifies what systemd computes from it. `before` is checked before the mask is
     /// lifted.
-    public static List<Step> override(EtcdHost place, Overrides overrides, Check before, Risk risk) {
+    public static List<Step> installOverride(EtcdHost place, UnitOverrides overrides, Check before, Risk risk) {
         var steps = new ArrayList<Step>();
         overrides.companion().ifPresent(file -> steps.add(writeSettings(place, file, risk)));
         steps.add(writeDropIn(place, overrides, risk));
@@ -237,7 +238,7 @@ public final class HostSteps {
 
     /// Unmasks the unit without any override, and verifies that systemd computes the original settings.
     public static Step unmaskUnchanged(EtcdHost place, Check before, Risk risk) {
-        return unmask(place, "", before, asItWas(place), risk);
+        return unmask(place, "", before, originalSettings(place), risk);
     }
 
     /// Like `unmaskUnchanged`, but the unit stays unmasked if later steps are undone.
@@ -246,15 +247,15 @@ public final class HostSteps {
     }
 
     /// Removes the override and verifies that systemd computes the original settings. `before` is checked first.
-    public static List<Step> asBefore(EtcdHost place, Overrides overrides, Check before, Risk risk) {
+    public static List<Step> removeOverride(EtcdHost place, UnitOverrides overrides, Check before, Risk risk) {
         var steps = new ArrayList<Step>();
         steps.add(removeDropIn(place, overrides, before, risk));
         overrides.companion().ifPresent(file -> steps.add(removeSettings(place, file, risk)));
-        steps.add(reload(place, new HostCheck.DropInGone(place.address(), overrides.path()), risk));
+        steps.add(reloadSystemd(place, new HostCheck.DropInGone(place.address(), overrides.path()), risk));
         return steps;
     }
 
-    static Step removeDropIn(EtcdHost place, Overrides overrides, Check before, Risk risk) {
+    static Step removeDropIn(EtcdHost place, UnitOverrides overrides, Check before, Risk risk) {
         var at = place.address();
         return new Step(
                 "Remove the drop-in on " + at,
@@ -267,7 +268,7 @@ public final class HostSteps {
                 30);
     }
 
-    static Step removeSettings(EtcdHost place, Overrides.Companion file, Risk risk) {
+    static Step removeSettings(EtcdHost place, UnitOverrides.SettingsFile file, Risk risk) {
         var at = place.address();
         return new Step(
                 "Remove the settings file on " + at,
@@ -280,7 +281,7 @@ public final class HostSteps {
                 30);
     }
 
-    private static Step reload(EtcdHost place, Check before, Risk risk) {
+    private static Step reloadSystemd(EtcdHost place, Check before, Risk risk) {
         var at = place.address();
         return new Step(
                 "Reload systemd on " + at,
@@ -288,7 +289,7 @@ public final class HostSteps {
                 at.value(),
                 before,
                 new Action.Reload(at, place.unit().name()),
-                asItWas(place),
+                originalSettings(place),
                 new Undo.NotNeeded(),
                 30);
     }
@@ -301,12 +302,12 @@ public final class HostSteps {
                 at.value(),
                 new Check.Anything(),
                 new Action.Look(),
-                new HostCheck.RestartsFromLog(at, peerUrl, cluster, asItWas(place)),
+                new HostCheck.RestartsFromLog(at, peerUrl, cluster, originalSettings(place)),
                 new Undo.NotNeeded(),
                 30);
     }
 
-    public static Step enable(EtcdHost place) {
+    public static Step enableUnit(EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -325,7 +326,7 @@ public final class HostSteps {
 
     /// Keeps a boot from bringing back a removed member. It must come before the mask, which hides whether a
     /// boot would start the unit.
-    public static Step disable(EtcdHost place, Risk risk) {
+    public static Step disableUnit(EtcdHost place, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -343,7 +344,7 @@ public final class HostSteps {
     }
 
     /// The settings as they were before anything was touched.
-    private static HostCheck.Computed asItWas(EtcdHost place) {
+    private static HostCheck.Computed originalSettings(EtcdHost place) {
         return HostCheck.Computed.asIs(place.address(), place.unit());
     }
 }

@@ -46,17 +46,17 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// Returns the change that adds a member at this peer URL, as a learner if the version has learners.
-    public Change adding(Url peerUrl) {
+    public Change addMemberChange(Url peerUrl) {
         return version().hasLearners() ? new Change.AddLearner(peerUrl) : new Change.AddVoter(peerUrl);
     }
 
-    public boolean leads(Member member) {
+    public boolean isLeader(Member member) {
         return member.id().equals(health.leader());
     }
 
     /// Whether the member leads, or may be elected while a plan runs and can then hand the lead on.
     public boolean mayLead(Member member) {
-        return leads(member)
+        return isLeader(member)
                 || (generation() == Generation.V3
                         && member.voter()
                         && health.healthy(member)
@@ -78,7 +78,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// A new host may also be named as it calls itself.
-    public Address hostNamed(Target target) {
+    public Address resolveHost(Target target) {
         var named = hostNames().entrySet().stream()
                 .filter(host -> host.getValue().equalsIgnoreCase(target.word()))
                 .map(Map.Entry::getKey)
@@ -103,12 +103,12 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         var steps = new ArrayList<>(changes);
         var healthy = forecast(changes).last().healthy();
         if (healthy > 1) {
-            steps.add(VerifySteps.sameData(ask, healthy));
+            steps.add(VerifySteps.compareData(ask, healthy));
         }
         var remarks = new Remarks.Builder();
         remarks.addAll(words);
         if (healthy > 1) {
-            VerifySteps.cost(seen).ifPresent(remarks::add);
+            VerifySteps.describeCompareCost(seen).ifPresent(remarks::add);
         }
         return planWithoutComparison(title, places, remarks.build(), steps);
     }
@@ -123,7 +123,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         var remarks = new Remarks.Builder();
         remarks.addAll(words);
         if (generation() == Generation.V2) {
-            backedUp(steps)
+            v2BackupHostsIn(steps)
                     .filter(place ->
                             places.stream().noneMatch(one -> one.address().equals(place.address())))
                     .forEach(focus::add);
@@ -145,12 +145,12 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// Returns the hosts on which these steps run `etcdctl backup`.
-    private Stream<HostFocus> backedUp(List<Step> steps) {
+    private Stream<HostFocus> v2BackupHostsIn(List<Step> steps) {
         return steps.stream()
                 .map(Step::action)
                 .filter(Action.BackUpData.class::isInstance)
                 .map(action -> ((Action.BackUpData) action).host())
-                .flatMap(host -> backupPlaces().filter(place -> place.address().equals(host)))
+                .flatMap(host -> v2BackupHosts().filter(place -> place.address().equals(host)))
                 .map(EtcdHost::focus);
     }
 
@@ -160,74 +160,75 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// Returns the step that saves the data before any change: a snapshot, or a backup for etcd 2.
-    public Step backup() {
+    public Step snapshotStep() {
         return switch (generation()) {
-            case V2 -> backupAt(backupPlaces().findFirst().orElseThrow());
-            case V3 -> snapshot();
+            case V2 -> v2BackupStep(v2BackupHosts().findFirst().orElseThrow());
+            case V3 -> v3SnapshotStep();
         };
     }
 
     /// Like `backup`, but avoids the host of the leaving member if another host has the data too.
-    public Step backupBefore(Member leaves) {
+    public Step snapshotStepBefore(Member leaves) {
         return switch (generation()) {
             case V2 ->
-                backupAt(backupPlaces()
+                v2BackupStep(v2BackupHosts()
                         .filter(place -> !leaves.isAt(place.address()))
                         .findFirst()
-                        .or(() -> backupPlaces().findFirst())
+                        .or(() -> v2BackupHosts().findFirst())
                         .orElseThrow());
-            case V3 -> snapshot();
+            case V3 -> v3SnapshotStep();
         };
     }
 
-    private Step backupAt(EtcdHost place) {
-        return HostSteps.backUp(place, Stamp.suffix(seen), new Check.Anything(), Risk.CHANGING);
+    private Step v2BackupStep(EtcdHost place) {
+        return HostSteps.backUpV2Data(place, FileTimestamp.suffix(seen), new Check.Anything(), Risk.CHANGING);
     }
 
     /// Returns the hosts of healthy voters that can run `etcdctl backup`, the most up-to-date follower first.
-    Stream<EtcdHost> backupPlaces() {
-        return trusted()
-                .sorted(bestSource().reversed())
+    public Stream<EtcdHost> v2BackupHosts() {
+        return trustedVoters()
+                .sorted(sourcePreference().reversed())
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
                 .flatMap(view ->
-                        EtcdHost.holding(
+                        EtcdHost.findHolderOf(
                                 seen.host(view.endpoint().address()),
                                 view.status().memberId())
                                 .stream());
     }
 
-    private Step snapshot() {
-        var from = source();
+    private Step v3SnapshotStep() {
+        var from = snapshotSource();
         return new Step(
                 "Save and verify a snapshot from " + from.host(),
                 Risk.READ_ONLY,
                 from.host(),
                 new Check.Anything(),
-                new Action.SaveSnapshot(from, ask.cluster() + "-" + Stamp.of(seen) + ".db"),
+                new Action.SaveSnapshot(from, ask.cluster() + "-" + FileTimestamp.of(seen) + ".db"),
                 new ClusterCheck.SnapshotSince(seen.at()),
                 new Undo.NotNeeded(),
                 300);
     }
 
     /// Prefers the follower that has applied the most, because streaming a snapshot puts load on the member.
-    private Url source() {
-        return trusted()
-                .max(bestSource())
+    private Url snapshotSource() {
+        return trustedVoters()
+                .max(sourcePreference())
                 .flatMap(member -> seen.answeringAs(member.id()))
                 .orElseThrow()
                 .endpoint();
     }
 
     /// Returns the healthy voters whose data matches the majority's, as far as it was compared.
-    private Stream<Member> trusted() {
+    private Stream<Member> trustedVoters() {
         return health.healthyVoters().stream().filter(member -> !health.isOutsideMajority(member.id()));
     }
 
-    private Comparator<Member> bestSource() {
-        return Comparator.<Member, Boolean>comparing(member -> !leads(member)).thenComparingLong(this::applied);
+    private Comparator<Member> sourcePreference() {
+        return Comparator.<Member, Boolean>comparing(member -> !isLeader(member))
+                .thenComparingLong(this::appliedIndex);
     }
 
-    private long applied(Member member) {
+    private long appliedIndex(Member member) {
         return health.health().get(member.id()) instanceof ClusterHealth.Healthy(_, _, var index) ? index : 0;
     }
 
@@ -245,7 +246,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
 
     public Step moveLeader(Member leader, Member to) {
         return new Step(
-                "Move leadership from " + leader.where() + " to " + to.where() + (leads(leader) ? "" : " if needed"),
+                "Move leadership from " + leader.where() + " to " + to.where() + (isLeader(leader) ? "" : " if needed"),
                 Risk.CHANGING,
                 leader.id().hex(),
                 new ClusterCheck.Leads(leader.id()),
@@ -269,11 +270,11 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     public Step waitUntilAnotherLeads(Member member) {
-        return VerifySteps.that(
+        return VerifySteps.waitUntil(
                 ask, "Wait for a leader other than " + member.where(), new ClusterCheck.LedByAnother(member.id()), 60);
     }
 
-    public Step remove(Member member, Check before) {
+    public Step removeMember(Member member, Check before) {
         return new Step(
                 "Remove member " + member.where(),
                 Risk.DESTRUCTIVE,
@@ -299,13 +300,13 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// Verifies after the removal that all members are healthy or, if some were already failing, as many as before.
-    public Step verifyWithout(Member gone) {
+    public Step verifyAfterRemoval(Member gone) {
         var left = health.without(gone.id());
         var calm = left.alarms().isEmpty()
                 && left.members().stream().allMatch(member -> member.voter() && left.healthy(member));
         return calm
                 ? verifyHealth(left.members().size())
-                : VerifySteps.that(
+                : VerifySteps.waitUntil(
                         ask,
                         "Verify that " + left.healthyVoters().size() + " voters are still healthy",
                         new ClusterCheck.HealthyVoters(left.healthyVoters().size()),

@@ -20,24 +20,24 @@ public final class VerifySteps {
 
     /// Verifies that there are exactly this many voters, all healthy, and no write up to `revision` is lost.
     public static Step allHealthy(Ask ask, int voters, long revision, int waitSeconds) {
-        return that(ask, allHealthy(voters), new ClusterCheck.AllHealthy(voters, revision), waitSeconds);
+        return waitUntil(ask, allHealthyTitle(voters), new ClusterCheck.AllHealthy(voters, revision), waitSeconds);
     }
 
     /// Like `allHealthy`, for a recovery, which also brings back a cluster whose database is full.
-    public static Step allBack(Ask ask, int voters) {
-        return that(ask, allHealthy(voters), new RecoveryCheck.AllBack(voters), 60);
+    public static Step allRecovered(Ask ask, int voters) {
+        return waitUntil(ask, allHealthyTitle(voters), new RecoveryCheck.AllBack(voters), 60);
     }
 
     /// Verifies that at least this many voters are healthy.
     public static Step votersHealthy(Ask ask, int voters, int waitSeconds) {
-        return that(
+        return waitUntil(
                 ask,
                 "Verify that " + voters + " voters are healthy",
                 new ClusterCheck.HealthyVoters(voters),
                 waitSeconds);
     }
 
-    private static String allHealthy(int voters) {
+    private static String allHealthyTitle(int voters) {
         return switch (voters) {
             case 1 -> "Verify that the only voter is healthy";
             case 2 -> "Verify that both voters are healthy";
@@ -47,12 +47,12 @@ public final class VerifySteps {
 
     /// Returns the last step of every membership change: this many voters exist and hold the same data. Hashing a
     /// large database is slow, and a compaction in between requires another try.
-    public static Step sameData(Ask ask, int voters) {
-        return that(ask, "Compare the data of all voters", new DataCheck.SameData(voters), 600);
+    public static Step compareData(Ask ask, int voters) {
+        return waitUntil(ask, "Compare the data of all voters", new DataCheck.SameData(voters), 600);
     }
 
     /// Returns a remark on the comparison's cost if clients would notice it. etcd applies no write while it hashes.
-    static Optional<String> cost(ClusterState seen) {
+    static Optional<String> describeCompareCost(ClusterState seen) {
         var inUse = seen.answered().stream()
                         .mapToLong(view -> view.status().dbInUseBytes())
                         .max()
@@ -64,7 +64,7 @@ public final class VerifySteps {
                 : Optional.empty();
     }
 
-    public static Step that(Ask ask, String title, Check after, int waitSeconds) {
+    public static Step waitUntil(Ask ask, String title, Check after, int waitSeconds) {
         return new Step(
                 title,
                 Risk.READ_ONLY,

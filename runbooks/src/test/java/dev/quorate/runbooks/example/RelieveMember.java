@@ -8,9 +8,9 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 
 /// Moves the lead away from a member, as before work on its host.
@@ -32,19 +32,20 @@ public final class RelieveMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
-            case Target.None(var refusal) -> refusal;
-            case Target.One(var member) -> planFor(now, member);
-        });
+        return PlanPipeline.planWithQuorum(
+                ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
+                    case Target.None(var refusal) -> refusal;
+                    case Target.One(var member) -> planFor(now, member);
+                });
     }
 
     private static Planned planFor(PlanContext now, Member member) {
-        var refusals = new Refusals("I did not plan to relieve " + member.where() + ".");
-        if (!now.leads(member)) {
-            return refusals.no("It does not lead.", "Ask `members` to see who does.");
+        var refusals = new RefusalFactory("I did not plan to relieve " + member.where() + ".");
+        if (!now.isLeader(member)) {
+            return refusals.refuse("It does not lead.", "Ask `members` to see who does.");
         }
         if (now.nextLeader(member).isEmpty() || now.generation() == Generation.V2) {
-            return refusals.no(
+            return refusals.refuse(
                     "Nobody can take over its lead.", "Ask `health`: it takes another healthy voter, and etcd 3.");
         }
         var title = "relieve member " + member.where() + " in " + now.ask().cluster();

@@ -16,8 +16,8 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.Runbooks;
-import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -53,7 +53,8 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
                 new Ask(runbook.name(), Scene.NAME, slots, Optional.of("its disk died"), "alice"), scene.state());
         // Without a login, no command can be checked.
         if (planned instanceof Refusal refusal
-                && ByHand.of(scene.state(), new Refusals("")).isEmpty()) {
+                && ManualProcedure.ifNoSshLogin(scene.state(), new RefusalFactory(""))
+                        .isEmpty()) {
             assertNoCommandHidesInWords(refusal.remedy());
         }
         return planned;

@@ -1,0 +1,74 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Refuses container setups that a plan could not change safely, and names the line to write instead.
+record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
+    Optional<Refusal> findRefusal() {
+        return refuseScriptedStart().or(() -> place.unit().container().flatMap(this::checkContainer));
+    }
+
+    /// Variables of a drop-in would not reach etcd. Flatcar's wrapper passes them on.
+    private Optional<Refusal> refuseScriptedStart() {
+        var unit = place.unit();
+        var flags = place.facts().symptoms().scriptFlags();
+        return refuseIf(
+                unit.shellText()
+                                .filter(text -> text.matches("(?s).*(docker|podman) .*run .*"))
+                                .isPresent()
+                        || (Stream.of("--env-file", "--net", "--network", "--volume")
+                                        .anyMatch(flag -> flags.contains(flag))
+                                && !unit.script().endsWith("/etcd-wrapper")),
+                "starts its container through a script, where I cannot change its settings",
+                "the script's command as `ExecStart=/usr/bin/docker run ...`");
+    }
+
+    private Optional<Refusal> checkContainer(Container container) {
+        var unit = place.unit();
+        return refuseIf(
+                        !container.unread().isEmpty(),
+                        "takes variables from " + String.join(", ", container.unread()) + ", which I cannot read",
+                        "`--env-file=/PATH` with a plain path that exists")
+                .or(() -> refuseIf(
+                        unit.setting("ETCD_CONFIG_FILE").isPresent(),
+                        "gives etcd a configuration file inside its container",
+                        "each `KEY: VALUE` of it as `--KEY=VALUE` in place of `--config-file`"))
+                .or(() -> refuseIf(
+                        unit.setting("ETCD_DATA_DIR").isEmpty(),
+                        "leaves the data directory to its image",
+                        "`--data-dir=PATH` with the path that etcd uses now"))
+                .or(() -> refuseIf(
+                        ContainerRun.of(unit.arguments())
+                                .filter(run -> run.engine().equals("docker") && run.detaches())
+                                .isPresent(),
+                        "starts its container in the background, so systemd does not know whether etcd runs",
+                        "`docker run` without `-d`, and `Type=simple`"))
+                .or(() -> refusals.refuseIf(
+                        container.isPod() && !place.version().hasLearners(),
+                        "A static pod joins as a learner, and etcd " + place.version() + " has none.",
+                        "Use `kubeadm join`, or upgrade to etcd 3.4 first."))
+                .or(() -> refusals.refuseIf(
+                        unit.onHost("ETCD_DATA_DIR").isEmpty(),
+                        "I cannot find etcd's data in any folder of the host " + place.address() + ".",
+                        Remedy.ofCommand("Save a snapshot first.", BotCommand.SAVE_SNAPSHOT)
+                                .thenByHand("Then mount a folder at "
+                                        + unit.setting("ETCD_DATA_DIR").orElse("") + ", and replace that member.")
+                                .withCaution("Do not stop that container: its data may be deleted with it.")));
+    }
+
+    private Optional<Refusal> refuseIf(boolean holds, String what, String line) {
+        return refusals.refuseIf(
+                holds,
+                (place.unit().isPod() ? Container.MANIFEST : place.unit().name()) + " on " + place.address() + " "
+                        + what + ".",
+                Remedy.beforeAskingAgain("Write " + line + ", and run `systemctl daemon-reload`."));
+    }
+}

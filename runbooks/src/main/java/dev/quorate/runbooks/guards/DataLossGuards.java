@@ -1,0 +1,147 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.DataTimes;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.List;
+import java.util.Optional;
+
+/// Refuses to give up a host's data that the cluster lacks, no matter which members are healthy.
+public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
+    /// Refuses if the host may have data that the cluster lacks. Names both copies with their numbers.
+    public Optional<Refusal> refuseIfUniqueData(Address host) {
+        var copies = new Copies(now.seen(), now.health());
+        if (copies.standing(host) instanceof Copies.Unsure) {
+            return Optional.of(refuseUnsureData(copies, host));
+        }
+        if (copies.standing(host) instanceof Copies.Unread
+                && now.seen().facts(host).isEmpty()
+                && copies.lost().isPresent()) {
+            var then = copies.lost().get();
+            return Optional.of(refusals.refuse(
+                    "The cluster had revision " + then.revision() + " at " + copies.time(then.at())
+                            + " and has " + now.health().revision() + " now. " + host
+                            + " may hold what is missing, and I cannot read its data.",
+                    "Make that host reachable with etcd stopped, and ask `health`. If its disk is gone for"
+                            + " good, `health` names the snapshots that have more."));
+        }
+        return refusals.refuseIf(
+                Copies.isUnique(copies.standing(host)),
+                host + " has data that the cluster lacks: " + copies.words(host) + ".",
+                copies.rescueRemedy(host)
+                        .thenByHand("To give that data up instead, move " + dataDirectory(host)
+                                + "/member away yourself and ask again.")
+                        .withCaution("Do not start etcd there" + adviseStop(host) + "."));
+    }
+
+    private Refusal refuseUnsureData(Copies copies, Address host) {
+        var unit = now.seen().unit(host);
+        var data = new HostFocus(
+                host,
+                "",
+                dataDirectory(host),
+                unit.flatMap(HostView.UnitFacts::walDirectory).orElse(""));
+        return refusals.refuse(
+                "I cannot tell whether the cluster has all of this member's data: " + copies.words(host)
+                        + ". The cluster has compacted that revision, and I cannot tell how old its own data is. After"
+                        + " a power failure, members with empty disks may have founded a new cluster.",
+                "Look for a key that was written long before that. If the cluster has it, on " + host + ": `"
+                        + unit.map(HostView.UnitFacts::stopCommand).orElse("systemctl stop etcd") + "`, then `"
+                        + data.moveAside("old")
+                        + "`, which deletes nothing. Then ask again. If the key is missing, keep etcd stopped there:"
+                        + " that data is the copy to save.");
+    }
+
+    /// Refuses if the others lack data that this healthy voter has, or disagree about which data is right. A voter
+    /// that merely has less than an agreeing majority may leave.
+    public Optional<Refusal> refuseIfDataDiffers(Member leaves) {
+        return leaves.voter()
+                        && DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
+                        && !isBehindMajority(leaves, different)
+                ? Optional.of(refusals.refuse(
+                        "Healthy members hold different data: " + different.words() + ".", different.remedy()))
+                : Optional.empty();
+    }
+
+    /// Whether the member merely has less data than an agreeing majority.
+    public static boolean isBehindMajority(PlanContext now, Member leaves) {
+        return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
+                && isBehindMajority(leaves, different);
+    }
+
+    private static boolean isBehindMajority(Member leaves, DataComparison.Different different) {
+        return different.odd().contains(leaves)
+                && different
+                        .furthest()
+                        .filter(most -> most.members().contains(leaves))
+                        .isEmpty();
+    }
+
+    /// Whether an older copy of the data was put back: its files are older than their directory. Such a copy lacks
+    /// what the member had acknowledged, so etcd must not start from it.
+    public static boolean isOlderCopy(HostView.DataDirectory data) {
+        return data.times().filter(DataTimes::isOfACopy).isPresent();
+    }
+
+    /// Returns what a card must say before it gives up a down member's data that the cluster is not proven to have.
+    public static Optional<String> warnOfUnconfirmedWrites(PlanContext now, Member member) {
+        var host = member.address();
+        if (now.health().healthy(member)
+                || now.generation() == Generation.V2
+                || now.seen().holdsOutdatedLog(host)) {
+            return Optional.empty();
+        }
+        var lead = "I cannot confirm that the cluster has the last writes of " + host;
+        var risk = ". They are only missing if the other members' disks were rolled back";
+        return now.seen()
+                .data(host)
+                .filter(data -> data.wal().isPresent())
+                .flatMap(data -> data.database().isEmpty()
+                        ? Optional.of(lead + ", because I could not read its database" + risk)
+                        : data.database()
+                                .filter(DataLossGuards::isUnconfirmed)
+                                .map(stored -> lead + " (revision " + stored.revision()
+                                        + "). That is normal after a compaction" + risk));
+    }
+
+    public static boolean isUnconfirmed(DatabaseEnd stored) {
+        return stored.shared() == Shared.UNKNOWN && stored.newest().isPresent();
+    }
+
+    /// Names the hosts with data that the cluster lacks, for the card of a plan that leaves them alone.
+    static List<String> remarks(ClusterState seen, Optional<Address> survivor) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return List.of();
+        }
+        var copies = new Copies(seen, health);
+        return copies.unique().stream()
+                .filter(host -> !survivor.equals(Optional.of(host)))
+                .map(host -> host + " has data that the cluster lacks: " + copies.words(host)
+                        + ". Keep etcd stopped there, and see " + copies.rescueCommand(host) + ".")
+                .toList();
+    }
+
+    private String adviseStop(Address host) {
+        return now.seen()
+                .unit(host)
+                .filter(unit -> !unit.stopped())
+                .map(unit -> ": `" + unit.stopCommand() + "` ends its restarts")
+                .orElse("");
+    }
+
+    private String dataDirectory(Address host) {
+        return now.seen().data(host).map(HostView.DataDirectory::path).orElse("");
+    }
+}

@@ -1,0 +1,334 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.plan.DiskSpace;
+import dev.quorate.core.plan.Mask;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The reasons on a host to refuse making it a member, for the first time or again.
+public final class HostGuards {
+    private static final long MIB = 1024 * 1024;
+
+    private final RefusalFactory refusals;
+    private final ClusterState seen;
+    private final HostView.Reached host;
+    private final HostView.UnitFacts unit;
+
+    public HostGuards(RefusalFactory refusals, ClusterState seen, EtcdHost place) {
+        this.refusals = refusals;
+        this.seen = seen;
+        this.host = place.host();
+        this.unit = place.unit();
+    }
+
+    /// Checks that we can stop, change and start the unit, and that no earlier repair left anything in the way.
+    public Optional<Refusal> checkUnit() {
+        return refuseForceNewCluster()
+                .or(this::refuseLeftoverDropIn)
+                .or(this::refuseIfMasked)
+                .or(this::refuseIfUnmaskable)
+                .or(this::refusePendingReload);
+    }
+
+    /// Checks the unit and the data directory, and that a log there belongs to this member.
+    public Optional<Refusal> checkMember(Member member, ClusterHealth.Clear health) {
+        return checkUnit().or(this::checkDataDirectory).or(() -> checkLogOwner(member.id(), health.id()));
+    }
+
+    /// Checks that a start of kubelet would start etcd too.
+    public Optional<Refusal> checkManifest() {
+        return refusals.refuseIf(
+                unit.isPod() && !unit.startsAtBoot(),
+                "The manifest of etcd on " + host.address() + " is outside kubelet's folder.",
+                Remedy.beforeAskingAgain("On " + host.address() + ": `systemctl stop kubelet`, then `mv -n "
+                        + Container.PARKED + " " + Container.MANIFEST + "`, which starts nothing."));
+    }
+
+    /// Checks that the host has space for the cluster's database.
+    public Optional<Refusal> checkSpace() {
+        return checkSpace(databaseBytes());
+    }
+
+    /// Returns the maximum database size of a member whose files take `memberBytes`.
+    public static long databaseBytes(long memberBytes) {
+        return Math.max(0, memberBytes - DiskSpace.LOG_BYTES);
+    }
+
+    /// Checks that there is space for a copy of the member's data next to it. etcd 2 also writes a backup there, which
+    /// has its own log segment.
+    public Optional<Refusal> checkSpaceForCopy(Generation generation) {
+        var copy = DiskSpace.forCopy(host.facts().memberBytes());
+        var needed = generation == Generation.V2 ? 2 * copy + DiskSpace.LOG_BYTES / 2 : copy;
+        return refusals.refuseIf(
+                host.facts().freeBytes() < needed,
+                "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
+                        + " MiB free. The backup of its data needs " + needed / MIB + " MiB.",
+                Remedy.beforeAskingAgain("Free space there, or choose another host that holds data."));
+    }
+
+    /// Returns the largest size that an answering member reports, or else the size of the newest snapshot.
+    private long databaseBytes() {
+        return seen.answered().stream()
+                .mapToLong(view -> view.status().dbBytes())
+                .max()
+                .orElseGet(() -> seen.snapshot().map(Snapshot::bytes).orElse(0L));
+    }
+
+    private Optional<Refusal> refuseIfMasked() {
+        return refusals.refuseIf(
+                unit.masked(),
+                unit.name() + " on " + host.address() + " is masked, so I cannot read its settings.",
+                Remedy.beforeAskingAgain("Run `" + Mask.lift(unit) + "` there, which starts nothing."));
+    }
+
+    /// This is the only directory that takes precedence over the one with our mask.
+    private Optional<Refusal> refuseIfUnmaskable() {
+        return refusals.refuseIf(
+                unit.fragmentPath().startsWith("/etc/systemd/system.control/"),
+                unit.name() + " on " + host.address() + " is installed as " + unit.fragmentPath()
+                        + ". A runtime mask has no effect there, so etcd could start in the middle of the repair.",
+                Remedy.beforeAskingAgain(
+                        "On that host, move the file to /etc/systemd/system, and run `systemctl daemon-reload`."));
+    }
+
+    private Optional<Refusal> refusePendingReload() {
+        return refusals.refuseIf(
+                unit.needsReload(),
+                "The files of " + unit.name() + " on " + host.address()
+                        + " were changed, and systemd has not read them yet. My daemon-reload would apply changes that"
+                        + " are not in the plan.",
+                Remedy.beforeAskingAgain("On that host, check the changes with `systemctl cat " + unit.name()
+                        + "`. If they are right, run `systemctl daemon-reload`."));
+    }
+
+    /// A forgotten force-new-cluster throws out every other member at the next restart, wherever it is set.
+    private Optional<Refusal> refuseForceNewCluster() {
+        return seen.hosts().stream()
+                .filter(one ->
+                        one.unit().filter(HostView.UnitFacts::forcesNewCluster).isPresent())
+                .findFirst()
+                .map(one -> refusals.refuse(
+                        "force-new-cluster is still set on " + one.address()
+                                + ": its next restart would throw every other member out.",
+                        Remedy.beforeAskingAgain(
+                                "On that host, take the setting out (look for 98-force-new-cluster.conf), and run"
+                                        + " `systemctl daemon-reload`.")));
+    }
+
+    /// Checks every host and directory: a drop-in of ours in /etc would hide the one that we write to /run.
+    private Optional<Refusal> refuseLeftoverDropIn() {
+        return seen.hosts().stream()
+                .flatMap(one -> one.unit().stream()
+                        .flatMap(facts -> facts.dropIns().stream())
+                        .filter(file -> Repairs.isOne(file.fileName()))
+                        .map(file -> refuseLeftoverDropIn(one, file)))
+                .findFirst();
+    }
+
+    private Refusal refuseLeftoverDropIn(HostView where, HostView.DropIn file) {
+        return refusals.refuse(
+                "A temporary drop-in of an earlier repair was left on " + where.address() + ": " + file.path() + ".",
+                Remedy.beforeAskingAgain(
+                        "On that host, read the file and delete it. Run `systemctl daemon-reload` there."));
+    }
+
+    /// Checks that the data directory can be set aside as a whole.
+    public Optional<Refusal> checkDataDirectory() {
+        var log = unit.setting("ETCD_WAL_DIR").filter(path -> !path.isEmpty());
+        if (log.isPresent()
+                && (unit.onHost("ETCD_WAL_DIR")
+                                .filter(path -> path.matches("(/\\w[\\w.@:+-]*){2,}"))
+                                .isEmpty()
+                        || unit.walDirectory()
+                                .filter(path -> path.contains("/member/"))
+                                .isPresent()
+                        || host.facts()
+                                .etcdVersion()
+                                .filter(version -> version.generation() == Generation.V2)
+                                .isPresent())) {
+            return Optional.of(refusals.refuse(
+                    "etcd on " + host.address() + " keeps its WAL in " + log.get()
+                            + ", which I cannot set aside together with its data. I can move a separate WAL"
+                            + " only if it has a subfolder of its own, and only for etcd 3.",
+                    Remedy.beforeAskingAgain("On " + host.address()
+                            + ", stop etcd and move the WAL into such a subfolder, for example"
+                            + " /wal/etcd. Set `ETCD_WAL_DIR=/wal/etcd`.")));
+        }
+        var data = host.facts().data();
+        return refusals.refuseIf(
+                data.isEmpty() || !data.get().path().startsWith("/"),
+                "The settings of " + unit.name() + " on " + host.address() + " name no absolute data directory.",
+                Remedy.beforeAskingAgain(
+                        host.facts().symptoms().scriptFlags().isEmpty()
+                                ? "Set ETCD_DATA_DIR or --data-dir to an absolute path: the one where the data is now,"
+                                        + " if there is any."
+                                : "Write `Environment=ETCD_DATA_DIR=PATH` with the path that etcd uses now into a"
+                                        + " drop-in, and take any --data-dir out of "
+                                        + unit.script() + "."));
+    }
+
+    /// Checks that the unit's settings serve this cluster's endpoint on the host. Two clusters may share hosts, and we
+    /// see only one etcd on each.
+    public Optional<Refusal> checkClientPort(List<EndpointView> endpoints) {
+        var ports = UnitUrls.clientPorts(unit);
+        return endpoints.stream()
+                .map(EndpointView::endpoint)
+                .filter(endpoint -> endpoint.address().equals(host.address()))
+                .filter(endpoint -> !ports.isEmpty() && !ports.contains(endpoint.port()))
+                .findFirst()
+                .map(endpoint -> refusals.refuse(
+                        unit.name() + " on " + host.address() + " serves port "
+                                + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                                + ", but the endpoint in my configuration is " + endpoint
+                                + ". The unit may belong to another cluster.",
+                        Remedy.beforeAskingAgain(
+                                "If it does, repair this member by hand: I support one etcd per host. If not,"
+                                        + " make the endpoint and the unit's advertise-client-urls agree.")));
+    }
+
+    /// Whether the host has the log of a member that was removed or restored, and nothing that the cluster lacks. A
+    /// plan may set it aside.
+    boolean holdsObsoleteLog() {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered
+                && host.facts()
+                        .data()
+                        .filter(data -> data.end().isPresent())
+                        .flatMap(HostView.DataDirectory::wal)
+                        .filter(log -> log.cluster().equals(health.id())
+                                ? health.member(log.member()).isEmpty()
+                                : seen.holdsOutdatedLog(host.address()))
+                        .isPresent();
+    }
+
+    /// Checks that an existing log belongs to this member, or was given up by a restore or a removal.
+    public Optional<Refusal> checkLogOwner(MemberId member, ClusterId cluster) {
+        var expected = new HostView.WalIdentity(member, cluster);
+        return findUsedLog()
+                .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()) && !holdsObsoleteLog())
+                .map(wal -> refusals.refuse(
+                        describeLogOwner(wal) + ", not of member " + member
+                                + ". It is the wrong host, the wrong disk or an old copy.",
+                        Remedy.beforeAskingAgain("Do not delete that data. Before you move it, check that "
+                                + host.address() + " is the right host and has the right disk mounted.")));
+    }
+
+    /// Checks that this unit runs the member that the others know at `peer`. A stopped unit was found only by its
+    /// name, and the member may use another unit. Without a log, the settings must prove it.
+    public Optional<Refusal> checkRunsMember(Url peer) {
+        return findUsedLog().isPresent()
+                ? Optional.empty()
+                : ListenUrlValidator.explainUnreachable(unit, peer)
+                        .map(problem -> refusals.refuse(
+                                unit.name() + " on " + host.address()
+                                        + " may not be this member's unit. Its data directory has no write-ahead log,"
+                                        + " and the unit "
+                                        + problem + ".",
+                                Remedy.beforeAskingAgain(
+                                        "If another unit ran this member, repair it by hand. If not, correct the"
+                                                + " settings of "
+                                                + unit.name() + ", and run `systemctl daemon-reload`.")));
+    }
+
+    /// Leaves out a log that never had a leader and whose database never had a key. A wiped member writes such a log
+    /// when it starts from a static list, under whatever ids that list gives it.
+    private Optional<HostView.WalIdentity> findUsedLog() {
+        return host.facts()
+                .data()
+                .filter(data -> data.end().filter(end -> end.term() <= 1).isEmpty()
+                        || data.database()
+                                .filter(stored -> stored.revision() <= 1)
+                                .isEmpty())
+                .flatMap(HostView.DataDirectory::wal);
+    }
+
+    /// Checks that the host has no log, so it has never been a member of any cluster.
+    public Optional<Refusal> checkHasNoLog() {
+        return host.facts()
+                .data()
+                .flatMap(HostView.DataDirectory::wal)
+                .map(wal -> refusals.refuse(
+                        describeLogOwner(wal) + ". A new member must start without data.",
+                        Remedy.beforeAskingAgain(
+                                "Find out whose data this is. If a removed member left it, move its `member`"
+                                        + " directory away.")));
+    }
+
+    private String describeLogOwner(HostView.WalIdentity wal) {
+        return host.facts().data().orElseThrow().path() + " on " + host.address() + " holds the log of member "
+                + wal.member() + " of cluster " + wal.cluster();
+    }
+
+    /// Checks the space for a database whose size differs from the cluster's.
+    public Optional<Refusal> checkSpace(long databaseBytes) {
+        var needed = DiskSpace.forMember(databaseBytes);
+        return refusals.refuseIf(
+                host.facts().freeBytes() < needed,
+                "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
+                        + " MiB free. A new member needs " + needed / MIB
+                        + " MiB: two WAL segments, twice the database, and a margin.",
+                "Free space there. Then ask `health`: if the full disk stopped etcd, a restart may be enough."
+                        + " Otherwise ask again.");
+    }
+
+    /// Returns what was planned, if these hosts have the version that the cluster runs. Otherwise the refusal names
+    /// each that has another, and the further work that the plan needs.
+    public static Planned requireVersion(
+            Version running, List<EtcdHost> places, RefusalFactory refusals, ClusterState seen, Planned planned) {
+        var unfit = new ArrayList<>(places);
+        unfit.removeIf(place -> new HostGuards(refusals, seen, place).hasVersion(running));
+        if (unfit.isEmpty()) {
+            return planned;
+        }
+        var first = unfit.removeFirst();
+        var remedy = Remedy.beforeAskingAgain("Install " + running + " there.");
+        for (var other : unfit) {
+            remedy = remedy.thenByHand("Also install " + running + " on " + other.address() + ".");
+        }
+        var why = "etcd " + first.host().facts().etcdVersion().orElseThrow() + " is installed on " + first.address()
+                + ", but the cluster runs " + running + ". A repair must not mix minor versions.";
+        return ManualWorkCollector.addLaterWork(refusals.refuse(why, remedy), planned, seen);
+    }
+
+    private boolean hasVersion(Version running) {
+        return host.facts().etcdVersion().stream()
+                .allMatch(installed -> installed.sameMinor(running) || isUpgradingTo(installed, running));
+    }
+
+    /// During an upgrade a member may join with either version. One is under way if another member runs the new
+    /// version, or if every host has it installed.
+    private boolean isUpgradingTo(Version installed, Version running) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && running.generation() == Generation.V3
+                && new VersionStep(running, installed, running).kind() == VersionStep.Kind.NEXT_MINOR
+                && (health.versions().stream().anyMatch(installed::sameMinor)
+                        || seen.answered().stream()
+                                .allMatch(view -> seen.facts(view.endpoint().address())
+                                        .flatMap(HostView.Facts::etcdVersion)
+                                        .filter(installed::sameMinor)
+                                        .isPresent()));
+    }
+}

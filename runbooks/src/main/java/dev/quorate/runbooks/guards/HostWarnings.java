@@ -1,0 +1,61 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BesideDisk;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What the approver must know about the hosts and the steps do not show.
+public final class HostWarnings {
+    private static final Duration SKEW = Duration.ofSeconds(1);
+
+    private HostWarnings() {}
+
+    public static List<String> of(ClusterState seen) {
+        return of(seen, Optional.empty());
+    }
+
+    /// `survivor` is the host whose data the plan brings back, so that there is nothing to advise about that data.
+    public static List<String> of(ClusterState seen, Optional<Address> survivor) {
+        var remarks = new ArrayList<>(DataLossGuards.remarks(seen, survivor));
+
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            remarks.addAll(BesideDisk.in(seen, health).words());
+        }
+        if (seen.hosts().stream().flatMap(host -> host.unit().stream()).anyMatch(HostView.UnitFacts::isPod)) {
+            remarks.add(
+                    "etcd is a static pod, so I stop kubelet on each host that I change. Within a minute that node is"
+                            + " NotReady and its pods leave their Services. By default they are evicted five minutes"
+                            + " later. A halted run keeps kubelet stopped.");
+        }
+        for (var host : seen.hosts()) {
+            switch (host) {
+                case HostView.Unreached unreached ->
+                    remarks.add("I could not inspect " + unreached.address() + " over SSH: " + unreached.why() + ".");
+                case HostView.Reached reached -> remarks.addAll(of(reached));
+            }
+        }
+        return remarks;
+    }
+
+    private static List<String> of(HostView.Reached host) {
+        var remarks = new ArrayList<String>();
+        if (host.facts().skew().abs().compareTo(SKEW) > 0) {
+            remarks.add("The clock of " + host.address() + " is off by "
+                    + host.facts().skew().toMillis() + " ms.");
+        }
+        if (host.unit()
+                .flatMap(facts -> facts.setting("ETCD_STRICT_RECONFIG_CHECK"))
+                .filter("false"::equals)
+                .isPresent()) {
+            remarks.add("strict-reconfig-check is off on " + host.address()
+                    + ", so etcd would not stop an unsafe change. I still check each change myself.");
+        }
+        return remarks;
+    }
+}

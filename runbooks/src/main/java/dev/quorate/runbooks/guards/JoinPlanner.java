@@ -1,0 +1,144 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.JoinSteps;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// A host that is to become a member, with the checks that the cluster and the host must pass first.
+public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address address) {
+    /// Returns the plan in which the host joins, or a refusal.
+    public Planned planJoin(Optional<String> name, Function<JoinSteps, Planned> plan) {
+        return refuseIfMember()
+                .or(() -> new RootCauseGuards(refusals, now.seen()).checkCluster())
+                .or(this::refuseUnsafeSecondVoter)
+                .or(this::checkClusterHealth)
+                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals)
+                        .map(hands -> hands.addMember(now, address, name.orElse(address.value()))))
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> LeftoverCleanupPlanner.planOnCleanHost(
+                        now, address, refusals, place -> planOnHost(place, name, plan)));
+    }
+
+    private Optional<Refusal> refuseIfMember() {
+        return now.health().members().stream()
+                .filter(member -> member.isAt(address))
+                .findFirst()
+                .map(member -> refusals.refuse(
+                        "A member is at " + address + " already"
+                                + (member.started() ? "." : ", added and never started."),
+                        member.started()
+                                ? Remedy.byHand("Choose a host that is not a member.")
+                                        .orCommand(
+                                                "If the member there has failed, replace it.",
+                                                BotCommand.replace(address))
+                                : Remedy.ofCommand("Remove that entry first.", BotCommand.remove(member.id()))
+                                        .thenAskAgain()));
+    }
+
+    /// A cluster grows from one voter to two only through a learner. A voter counts once it is added, and until it
+    /// starts nothing can be written or undone.
+    private Optional<Refusal> refuseUnsafeSecondVoter() {
+        return refusals.refuseIf(
+                now.health().voters().size() == 1 && !now.version().hasLearners(),
+                "The cluster has one voter, and etcd " + now.version()
+                        + " has no learners. Adding a second voter would block all writes until it starts, and could"
+                        + " not be undone.",
+                Remedy.beforeAskingAgain("Upgrade etcd to 3.4 or later, where a second member joins as a learner."));
+    }
+
+    /// Growing is not a repair: every voter must be healthy first, and no learner may be pending.
+    private Optional<Refusal> checkClusterHealth() {
+        var sick = now.health().voters().stream()
+                .filter(member -> !now.health().healthy(member))
+                .map(Member::where)
+                .toList();
+        if (!sick.isEmpty()) {
+            return Optional.of(refusals.refuse(
+                    "A voter is in trouble: " + String.join(", ", sick) + ". Only "
+                            + now.health().quorum().tally() + ", and I add a member only when all are.",
+                    Remedy.byHand("Bring " + sick.getFirst() + " back first.")
+                            .orCommand(
+                                    "If its host is gone for good, give its place to " + address + ".",
+                                    BotCommand.replace(new Address(sick.getFirst()), address))));
+        }
+        var url = now.peerUrlAt(address);
+        return new LearnerPromotion(now, refusals)
+                .refusePendingLearner()
+                .or(() -> refusals.checkChange(now.addMemberChange(url), now.health(), url));
+    }
+
+    private Planned planOnHost(EtcdHost place, Optional<String> name, Function<JoinSteps, Planned> plan) {
+        var guards = new HostGuards(refusals, now.seen(), place);
+        return new RootCauseGuards(refusals, now.seen())
+                .checkHost(place)
+                .or(() -> new DataLossGuards(refusals, now).refuseIfUniqueData(address))
+                .or(() -> guards.holdsObsoleteLog()
+                        ? Optional.empty()
+                        : new RootCauseGuards(refusals, now.seen()).refuseRemovedMember(now, place.host()))
+                .or(guards::checkUnit)
+                .or(guards::checkDataDirectory)
+                .or(() -> guards.holdsObsoleteLog() ? Optional.empty() : guards.checkHasNoLog())
+                .or(guards::checkSpace)
+                .or(() -> checkListenUrls(place))
+                .or(() -> refusePermanentProxy(place))
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> PlanPipeline.planJoin(
+                        now,
+                        refusals,
+                        place,
+                        now.health().members(),
+                        now.peerUrlAt(address),
+                        name.orElseGet(() -> place.unit().memberName()),
+                        plan));
+    }
+
+    /// Checks that the permanent settings suit a member: the URLs it listens on and those it advertises.
+    private Optional<Refusal> checkListenUrls(EtcdHost place) {
+        return ListenUrlValidator.findProblem(place.unit(), address, now.peerUrlAt(address), clientUrl())
+                .map(problem -> refusals.refuse(
+                        place.unit().name() + " on " + address + " " + problem + ".",
+                        Remedy.beforeAskingAgain("Correct its settings; `quorate render "
+                                + now.ask().cluster() + " NAME " + address
+                                + "` on my host prints right ones. Run `systemctl daemon-reload` on " + address
+                                + ".")));
+    }
+
+    /// A permanent proxy setting would apply at every start. A proxy by discovery stops being one without discovery.
+    private Optional<Refusal> refusePermanentProxy(EtcdHost place) {
+        return place.unit()
+                .setting("ETCD_PROXY")
+                .filter(mode -> !mode.equals("off"))
+                .map(mode -> refusals.refuse(
+                        "The settings of " + place.unit().name() + " on " + address + " make it a proxy: proxy is "
+                                + mode + ".",
+                        Remedy.beforeAskingAgain("Take that setting out, and run `systemctl daemon-reload`.")));
+    }
+
+    private Url clientUrl() {
+        var like = now.seen().endpoints().getFirst().endpoint();
+        return new Url(like.scheme(), address.value(), like.port());
+    }
+
+    /// Returns why the host is not a proxy, or empty if it is one.
+    public static Optional<String> explainNotAProxy(EtcdHost place) {
+        var data = place.dataFacts();
+        return data.filter(HostView.DataDirectory::hasProxy).isPresent()
+                ? Optional.empty()
+                : Optional.of(place.address() + " is not a proxy: its data directory holds no `proxy`"
+                        + data.filter(found -> !found.entries().isEmpty())
+                                .map(found -> ", but " + String.join(", ", found.entries()))
+                                .orElse("")
+                        + ".");
+    }
+}

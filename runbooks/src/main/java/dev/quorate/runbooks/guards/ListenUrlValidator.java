@@ -1,0 +1,60 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.runbooks.steps.BootstrapSettings;
+import java.util.Optional;
+import java.util.Set;
+
+/// Checks that a unit's permanent settings let the other members reach it. Without such settings etcd listens only on
+/// localhost and advertises that address.
+final class ListenUrlValidator {
+    private static final String PEERS = "ETCD_LISTEN_PEER_URLS";
+    private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "::");
+    private static final Set<String> NOBODY_ELSE = Set.of("localhost", "127.0.0.1", "::1");
+
+    private ListenUrlValidator() {}
+
+    static Optional<String> findProblem(HostView.UnitFacts unit, Address address, Url peer, Url client) {
+        return checkListens(unit, PEERS, address, peer)
+                .or(() -> checkListens(unit, "ETCD_LISTEN_CLIENT_URLS", address, client))
+                .or(() -> checkAdvertises(unit, "ETCD_ADVERTISE_CLIENT_URLS", client))
+                .or(() -> checkAdvertises(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS", peer));
+    }
+
+    /// Returns why the others would not reach their member through this unit. They may know it by a name or by an
+    /// address that the host does not have itself, so a matching port is enough.
+    static Optional<String> explainUnreachable(HostView.UnitFacts unit, Url peer) {
+        var there = UnitUrls.of(unit, PEERS).stream()
+                .anyMatch(url -> url.port() == peer.port()
+                        && (url.host().equals(peer.host()) || !NOBODY_ELSE.contains(url.host())));
+        return there
+                ? Optional.empty()
+                : Optional.of(describeSetting(unit, PEERS) + ", while the others know the member at " + peer);
+    }
+
+    private static Optional<String> checkListens(
+            HostView.UnitFacts unit, String variable, Address address, Url wanted) {
+        var listening = UnitUrls.of(unit, variable).stream()
+                .anyMatch(url -> url.scheme().equals(wanted.scheme())
+                        && url.port() == wanted.port()
+                        && (url.host().equals(address.value()) || EVERYWHERE.contains(url.host())));
+        return listening
+                ? Optional.empty()
+                : Optional.of(describeSetting(unit, variable) + ", and it must listen for " + wanted);
+    }
+
+    private static Optional<String> checkAdvertises(HostView.UnitFacts unit, String variable, Url wanted) {
+        return UnitUrls.of(unit, variable).contains(wanted)
+                ? Optional.empty()
+                : Optional.of(describeSetting(unit, variable) + ", and it must advertise " + wanted);
+    }
+
+    private static String describeSetting(HostView.UnitFacts unit, String variable) {
+        return unit.setting(variable)
+                .map(value -> "sets " + BootstrapSettings.toKey(variable) + " to " + value)
+                .orElse("does not set " + BootstrapSettings.toKey(variable));
+    }
+}

@@ -1,0 +1,356 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.RaftLogReplay;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.BootstrapSettings;
+import dev.quorate.runbooks.steps.FileTimestamp;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The commands for a plan on hosts that Quorate has no login on. None of them deletes data.
+public final class ManualProcedure {
+    private static final String WHY =
+            "This cluster has no `ssh` in my configuration, so I cannot see or change its hosts.";
+
+    private final ClusterState seen;
+    private final RefusalFactory refusals;
+    private final List<String> lines = new ArrayList<>();
+
+    private ManualProcedure(ClusterState seen, RefusalFactory refusals) {
+        this.seen = seen;
+        this.refusals = refusals;
+    }
+
+    /// Returns empty if the cluster has an SSH login configured.
+    public static Optional<ManualProcedure> ifNoSshLogin(ClusterState seen, RefusalFactory refusals) {
+        return seen.hosts().stream()
+                        .anyMatch(host -> host instanceof HostView.Unreached one
+                                && one.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
+                ? Optional.of(new ManualProcedure(seen, refusals))
+                : Optional.empty();
+    }
+
+    public Refusal replaceMember(PlanContext now, Member failed) {
+        var url = failed.peerUrls().getFirst();
+        addRevisionCheck(now, url.address());
+        addEtcdctlCommand(now, "member remove " + failed.id(), "");
+        return joinCluster(now, url, failed.name());
+    }
+
+    public Refusal addMember(PlanContext now, Address host, String name) {
+        addRevisionCheck(now, host);
+        return joinCluster(now, now.peerUrlAt(host), name);
+    }
+
+    private void addRevisionCheck(PlanContext now, Address host) {
+        addBotCommand("save snapshot");
+        addRevisionCheck(now.health(), host);
+    }
+
+    private void addRevisionCheck(ClusterHealth.Clear health, Address host) {
+        lines.add("On " + host + ": `" + ManualShellCommands.REVISION
+                + "`. A damaged database may make it fail. If it shows a revision above the cluster's, now "
+                + health.revision() + ", stop here: it has data that the others lack");
+    }
+
+    private Refusal joinCluster(PlanContext now, Url url, String name) {
+        var own = Address.isValid(name) ? name : url.host();
+        var others = now.health().members().stream()
+                .filter(member -> !member.isAt(url.address()))
+                .map(member -> new BootstrapSettings.Peer(member.id().hex(), member.peerUrls()))
+                .toList();
+        var settings = new BootstrapSettings(others, own, List.of(url)).settings();
+        settings.put("ETCD_NAME", own);
+        addHostCommand(url.address(), ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen)));
+        addEtcdctlCommand(
+                now, "member add " + own + " --learner --peer-urls=" + url, ". Repeat it on \"unhealthy cluster\"");
+        addCommandVariants(
+                url.address(),
+                "down && " + ManualShellCommands.editManifest(settings) + " && " + ManualShellCommands.UNPARK
+                        + " && up",
+                describeSettings(settings) + ", take out any discovery, and type `up`");
+        addBotCommand("promote member " + url.host());
+        return toRefusal("kubeadm's startup probe kills a learner after 250 s; for a large database raise its"
+                + " failureThreshold first."
+                + RaftLogReplay.warningFor(url.address(), seen).map(" "::concat).orElse(""));
+    }
+
+    public Refusal moveMember(Member old, Address to) {
+        return refusals.refuse(
+                WHY,
+                Remedy.ofCommand(
+                                "It takes two steps, and for each I print the commands to type. First add the new"
+                                        + " host.",
+                                BotCommand.add(to.value(), to))
+                        .thenCommand("Then remove the old member.", BotCommand.remove(old.address())));
+    }
+
+    public Refusal removeMember(PlanContext now, Member member) {
+        var at = member.address();
+        addBotCommand("save snapshot");
+        addEtcdctlCommand(now, "member remove " + member.id(), "");
+        addHostCommand(at, ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen)));
+        addCommandVariants(at, "down && " + ManualShellCommands.PARK, "type `systemctl disable $UNIT`");
+        return toRefusal("Ask me for its health afterwards.");
+    }
+
+    public Refusal restartMember(Member member) {
+        addHostCommand(member.address(), "down && " + ManualShellCommands.UP_WITH_DATA);
+        return toRefusal("Do not start a member that has newer data than the cluster.");
+    }
+
+    public Refusal restartMembers(List<Member> order) {
+        order.forEach(member -> {
+            addHostCommand(member.address(), "down && " + ManualShellCommands.UP_WITH_DATA);
+            lines.add("Ask me `health`, and go on only when all members are up");
+        });
+        return toRefusal("I cannot see whether they will come back: ask `certificates` first, and check which etcd is"
+                + " installed.");
+    }
+
+    /// `voters`: as a member without quorum lists them; none where none answers.
+    public Refusal recoverCluster(String word, List<Member> voters) {
+        var seats = listPeers(voters);
+        var named = seats.stream().filter(knownPeer -> knownPeer.isNamed(word)).findFirst();
+        if (named.isEmpty()) {
+            return refusals.refuse("There is no member at " + word + ".", "Name one of " + listHosts(seats) + ".");
+        }
+        var from = named.get().host();
+        return refuseIfBehind(named.get())
+                .filter(_ -> SplitBrain.detect(seen).isEmpty())
+                .orElseGet(() -> {
+                    addRecoverySteps(from, seats);
+                    return toRefusal(
+                            "Writes that never reached " + from
+                                    + " will be lost. By hand, the last writes before the failure can be lost too;"
+                                    + " with an SSH login I would keep them. ",
+                            "");
+                });
+    }
+
+    private Optional<Refusal> refuseIfBehind(KnownPeer from) {
+        var own = seen.answered().stream()
+                .filter(view -> from.isNamed(view.endpoint().host()))
+                .findFirst();
+        Function<EndpointView.Answered, Copy> copy = view -> Copy.of(view.status(), seen.lineage());
+        return own.map(copy)
+                .flatMap(mine -> Copy.furthestFirst(seen.answered(), copy.andThen(Optional::of)).stream()
+                        .filter(view -> copy.apply(view).isAheadOf(mine))
+                        .findFirst()
+                        .map(best -> refusals.refuse(
+                                best.endpoint().host() + " is at "
+                                        + copy.apply(best).words() + ", " + from.host() + " only at " + mine.words()
+                                        + ".",
+                                Remedy.ofCommand(
+                                        BotCommand.recover(best.endpoint().address())))));
+    }
+
+    /// In a split, people have chosen the side, and the others' revisions do not matter.
+    private void addStopSteps(Address from, List<KnownPeer> seats) {
+        if (SplitBrain.detect(seen).isPresent()) {
+            seats.stream()
+                    .filter(knownPeer -> !knownPeer.host().equals(from))
+                    .forEach(knownPeer -> addHostCommand(
+                            knownPeer.host(), ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen))));
+            return;
+        }
+        lines.add("If most members still have their data, repair the network or start them, and stop here");
+        lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.REVISION
+                + "`. A host that you cannot reach must be off and stay off");
+        lines.add("If another host shows a higher revision than " + from + ", ask again with that one"
+                + Stream.concat(
+                                seen.before().stream().map(Sighting::revision),
+                                seen.catalog().all().stream().map(Snapshot::revision))
+                        .max(Long::compare)
+                        .map(most -> ". I have seen revision " + most
+                                + "; if no host gets there, look for member.* in $DATA and for snapshots first")
+                        .orElse(""));
+    }
+
+    private void addRecoverySteps(Address from, List<KnownPeer> seats) {
+        var copy = "$DATA/member." + FileTimestamp.suffix(seen) + "-copy";
+        var alone = BootstrapSettings.forceNewCluster(true);
+        addStopSteps(from, seats);
+        addHostCommand(from, "down && cp -aT $DATA/member " + copy + ".part && mv -T " + copy + ".part " + copy);
+        var copied = "ls " + copy + "/snap/db && ";
+        addCommandVariants(
+                from,
+                "down && " + copied + ManualShellCommands.editForOneStart(alone) + " && up",
+                describeSettings(alone) + ", and type `" + copied + "up`");
+        lines.add("Wait until my answer to health shows one healthy voter. Do not skip the next step: each start"
+                + " with these settings throws all other members out");
+        addCommandVariants(
+                from, "down && " + ManualShellCommands.EDIT_BACK + " && up", "take both back, and type `down && up`");
+        seats.stream()
+                .filter(knownPeer -> !knownPeer.host().equals(from))
+                .forEach(knownPeer -> addBotCommand("add member " + knownPeer.name() + " at " + knownPeer.host()));
+    }
+
+    public Refusal restoreCluster(Snapshot snapshot, List<Member> voters, List<Target> lost, List<String> warnings) {
+        var all = listPeers(voters);
+        var seats = all.stream()
+                .filter(knownPeer -> lost.stream().noneMatch(target -> knownPeer.isNamed(target.word())))
+                .toList();
+        if (seats.isEmpty() || seats.size() + lost.size() != all.size()) {
+            return refusals.refuse(
+                    "`lost` must name some of the members, each once: " + listHosts(all) + ".",
+                    Remedy.beforeAskingAgain("Correct it."));
+        }
+        var list = seats.stream()
+                .map(knownPeer -> knownPeer.name() + "=" + knownPeer.peer())
+                .collect(Collectors.joining(","));
+        var fresh = "$DATA/new." + FileTimestamp.suffix(seen);
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            addBotCommand("save snapshot");
+            seats.stream()
+                    .filter(knownPeer ->
+                            health.healthyVoters().stream().noneMatch(voter -> voter.isAt(knownPeer.host())))
+                    .forEach(knownPeer -> addRevisionCheck(health, knownPeer.host()));
+            lines.add("On " + listHosts(seats) + ": `down`. The outage begins here");
+        } else {
+            lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.REVISION
+                    + "`. If one shows a revision above " + snapshot.revision()
+                    + ", ask me to recover the cluster from that host instead. A host that you cannot reach must be"
+                    + " off and stay off");
+        }
+        lines.add("Copy " + snapshot.path() + " from my machine to $DATA/snapshot.db on these hosts");
+        seats.forEach(knownPeer -> addHostCommand(
+                knownPeer.host(),
+                ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen))
+                        + " && tool etcdutl snapshot restore $DATA/snapshot.db --data-dir "
+                        + fresh + " --name " + knownPeer.name() + " --initial-advertise-peer-urls " + knownPeer.peer()
+                        + " --initial-cluster " + list + " --initial-cluster-token " + FileTimestamp.suffix(seen)
+                        + " --bump-revision 1000000000 --mark-compacted && chown -R --reference=$DATA " + fresh
+                        + " && mv -T " + fresh + "/member $DATA/member && rmdir " + fresh));
+        lines.add("Once that has worked on all of them, on " + listHosts(seats) + ": `"
+                + ManualShellCommands.UP_WITH_DATA + "`");
+        lines.add("Ask me for the members, to see the new id of the cluster. Write it as cluster-id into my"
+                + " configuration, and reload me (`systemctl reload quorate`)");
+        return toRefusal(
+                "All writes after the snapshot of " + Utc.day(snapshot.at()) + " (revision " + snapshot.revision()
+                        + ") will be lost."
+                        + (warnings.isEmpty() ? " " : "\n" + String.join("\n", warnings) + "\n"),
+                (voters.isEmpty() ? "I assume that the peer port is 2380. " : "")
+                        + "If the tool does not know --bump-revision, leave out that and --mark-compacted, and restart"
+                        + " all clients afterwards.");
+    }
+
+    private record KnownPeer(String name, Url peer, List<Url> clients) {
+        Address host() {
+            return peer.address();
+        }
+
+        boolean isNamed(String word) {
+            return name.equals(word)
+                    || peer.host().equals(word)
+                    || clients.stream().anyMatch(url -> url.host().equals(word));
+        }
+    }
+
+    /// Without a list the endpoints have to do. Other hosts of the configuration are no members.
+    private List<KnownPeer> listPeers(List<Member> voters) {
+        return voters.isEmpty()
+                ? seen.endpoints().stream()
+                        .map(EndpointView::endpoint)
+                        .map(url -> new KnownPeer(url.host(), new Url(url.scheme(), url.host(), 2380), List.of()))
+                        .distinct()
+                        .toList()
+                : voters.stream()
+                        .map(member -> new KnownPeer(
+                                Address.isValid(member.name())
+                                        ? member.name()
+                                        : member.id().hex(),
+                                member.peerUrls().getFirst(),
+                                member.clientUrls()))
+                        .toList();
+    }
+
+    private static String listHosts(List<KnownPeer> seats) {
+        return seats.stream().map(knownPeer -> knownPeer.host().value()).collect(Collectors.joining(", "));
+    }
+
+    private static String describeSettings(SortedMap<String, String> settings) {
+        return settings.entrySet().stream()
+                .map(one -> "`" + one.getKey() + "=" + one.getValue() + "`")
+                .collect(Collectors.joining(", ", "set ", " in the form of its other settings"));
+    }
+
+    private void addEtcdctlCommand(PlanContext now, String words, String note) {
+        var via = seen.answeringAs(now.health().leader())
+                .orElse(seen.answered().getFirst())
+                .endpoint();
+        lines.add("On " + via.address() + ": `tool etcdctl --endpoints=" + via + " " + words + "`" + note);
+    }
+
+    private void addHostCommand(Address host, String command) {
+        lines.add("On " + host + ": `" + command + "`");
+    }
+
+    private void addCommandVariants(Address host, String kubeadm, String unit) {
+        lines.add("On " + host + " with kubeadm: `" + kubeadm + "`. With a unit, " + unit);
+    }
+
+    private void addBotCommand(String command) {
+        lines.add("Ask me `" + command + "`");
+    }
+
+    private boolean anyMemberRuns(Predicate<Version> which) {
+        return seen.answered().stream().map(view -> view.status().version()).anyMatch(which);
+    }
+
+    private Refusal toRefusal(String note) {
+        return toRefusal("", note);
+    }
+
+    /// `loss` comes before all else that is said about the steps.
+    private Refusal toRefusal(String loss, String note) {
+        if (anyMemberRuns(version -> !version.hasLearners())) {
+            return refusals.refuse(
+                    WHY, "Give me an SSH login on its hosts. I can only print commands for etcd 3.4 or newer.");
+        }
+        var tls = seen.endpoints().getFirst().endpoint().scheme().equals("https");
+        lines.addFirst(
+                "On each host named below, open a root shell and keep it. Define down, up and tool in it, which the"
+                        + " later steps use. With kubeadm type `"
+                        + ManualShellCommands.kubeadmPreamble(tls) + "`. With a unit, put your own values into `"
+                        + ManualShellCommands.unitPreamble(tls) + "`");
+        return refusals.refuse(
+                WHY,
+                (loss
+                                        + "These steps do it by hand and delete nothing. Stop if one fails. Do not use"
+                                        + " them if etcd runs with --wal-dir. "
+                                        + (anyMemberRuns(version -> version.isAtLeast(3, 6, 0))
+                                                ? ""
+                                                : "Where there is no etcdutl, type etcdctl in its place. ")
+                                        + note)
+                                .strip()
+                        + IntStream.range(0, lines.size())
+                                .mapToObj(at -> "\n" + (at + 1) + ". " + lines.get(at) + ".")
+                                .collect(Collectors.joining()));
+    }
+}

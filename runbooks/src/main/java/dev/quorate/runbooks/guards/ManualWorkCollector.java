@@ -1,0 +1,104 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Lets one refusal name several pieces of work by hand. Planning can go on past two obstacles: another version of
+/// etcd, and a reload that systemd is waiting for. Any other obstacle hides those behind it.
+final class ManualWorkCollector {
+    private ManualWorkCollector() {}
+
+    /// Plans. If a missing reload is in the way, the refusal also names what is in the way after it.
+    static Planned planPastReloads(ClusterState seen, Function<ClusterState, Planned> plan) {
+        var planned = plan.apply(seen);
+        return asManualWork(planned)
+                .flatMap(first -> seen.hosts().stream()
+                        .flatMap(host -> asIfReloaded(host).stream())
+                        .map(seen::with)
+                        .filter(observed -> !plan.apply(observed).equals(first))
+                        .findFirst()
+                        .<Planned>map(observed -> mergeRefusals(first, planPastReloads(observed, plan))))
+                .orElse(planned);
+    }
+
+    /// Returns the refusal, with the work that `rest` needs. `rest` was planned as if the obstacle were gone.
+    static Refusal addLaterWork(Refusal obstacle, Planned rest, ClusterState seen) {
+        return mergeRefusals(
+                obstacle,
+                rest instanceof Plan plan
+                        ? new StartSafetyReview(seen, plan)
+                                .findUnsafeStart()
+                                .filter(unsafe -> unsafe.reason() == StartVerdict.Reason.SETTINGS)
+                                .<Planned>map(new RefusalFactory(obstacle.what())::unsafeStart)
+                                .orElse(plan)
+                        : rest);
+    }
+
+    private static Refusal mergeRefusals(Refusal first, Planned next) {
+        return asManualWork(next)
+                .map(second -> {
+                    var more = second.remedy().cures();
+                    var reason = (second.why() + " " + second.remedy().caution()).strip() + " ";
+                    var cures = Stream.of(
+                                    first.remedy().cures().stream(),
+                                    Stream.of(more.getFirst().withPrefix(reason)),
+                                    more.stream().skip(1))
+                            .flatMap(part -> part)
+                            .toList();
+                    return new Refusal(first.what(), first.why(), first.remedy().withCures(cures));
+                })
+                .orElse(first);
+    }
+
+    private static Optional<Refusal> asManualWork(Planned planned) {
+        return planned instanceof Refusal refusal
+                        && refusal.remedy().use() == Remedy.Use.BEFORE_ASKING_AGAIN
+                        && !refusal.remedy().cures().isEmpty()
+                        && refusal.remedy().cures().stream().allMatch(Cure.ByHand.class::isInstance)
+                ? Optional.of(refusal)
+                : Optional.empty();
+    }
+
+    private static Optional<HostView> asIfReloaded(HostView view) {
+        return view instanceof HostView.Reached host
+                ? host.unit()
+                        .filter(HostView.UnitFacts::needsReload)
+                        .map(unit -> new HostView.Reached(
+                                host.address(), host.evidence(), host.facts().with(asIfReloaded(unit))))
+                : Optional.empty();
+    }
+
+    /// The settings stay those that systemd has loaded, because no others are known.
+    private static HostView.UnitFacts asIfReloaded(HostView.UnitFacts unit) {
+        return new HostView.UnitFacts(
+                unit.name(),
+                unit.fragmentPath(),
+                unit.user(),
+                unit.loadState(),
+                unit.activeState(),
+                unit.subState(),
+                unit.restart(),
+                unit.restarts(),
+                false,
+                unit.dropIns(),
+                unit.loadedDropIns(),
+                unit.environment(),
+                unit.environmentFiles(),
+                unit.arguments(),
+                unit.mainPid(),
+                unit.enablement(),
+                unit.configFile(),
+                unit.settingsFiles(),
+                unit.container());
+    }
+}

@@ -1,0 +1,51 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.WrapperScriptGuards;
+import java.util.Optional;
+
+/// Suggests remedies that help more and cost less than a plan. Checked before any plan that removes or adds a member.
+public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
+    /// Refuses if removing or adding a member would not fix the problem, or would hide it.
+    public Optional<Refusal> checkCluster() {
+        return BlockingFindings.findInCluster(seen).map(refusals::forCause);
+    }
+
+    /// Whatever keeps etcd from starting on this host would also block a new member, after the old one was removed.
+    public Optional<Refusal> checkHost(EtcdHost place) {
+        return BlockingFindings.findOnHost(place.address(), seen)
+                .map(cause -> refusals.forCause(cause, Findings.detect(seen)))
+                .or(() -> new ContainerGuards(refusals, place).findRefusal())
+                .or(() -> new WrapperScriptGuards(refusals, place).refuseBootstrapFlag());
+    }
+
+    /// Refuses if the host holds the data of a removed member. Its id never comes back, however often etcd is started.
+    public Optional<Refusal> refuseRemovedMember(PlanContext now, HostView.Reached host) {
+        return host.unit()
+                .flatMap(unit -> host.facts()
+                        .data()
+                        .flatMap(data -> data.wal()
+                                .filter(log -> log.cluster().equals(now.health().id())
+                                        && now.health().member(log.member()).isEmpty())
+                                .map(_ -> refuseRemovedMember(host, unit))));
+    }
+
+    private Refusal refuseRemovedMember(HostView.Reached host, HostView.UnitFacts unit) {
+        return refusals.refuse(
+                host.address()
+                        + " holds the data of a member that somebody has removed from the cluster; a removed member"
+                        + " never comes back. The host can only join as a new member.",
+                Remedy.byHand("On " + host.address() + ": `" + unit.stopCommand() + "`, then `"
+                                + new EtcdHost(host, unit).focus().moveAside("removed") + "`, which deletes nothing.")
+                        .thenCommand("Then add the host.", BotCommand.add(unit.memberName(), host.address())));
+    }
+}

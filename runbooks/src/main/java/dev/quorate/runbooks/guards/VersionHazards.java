@@ -1,0 +1,106 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.List;
+import java.util.Optional;
+
+/// Applies the known effects of the members' etcd version (`VersionEffect`) to a plan. Adds a remark to the card, or
+/// refuses the plan if there is a better option.
+public final class VersionHazards {
+    private VersionHazards() {}
+
+    static Planned applyTo(PlanContext now, Planned planned) {
+        if (!(planned instanceof Plan plan)) {
+            return planned;
+        }
+        var panicking = now.health().versions().stream()
+                .filter(VersionEffect.RESTART_PANICS::in)
+                .min(Version::compareTo)
+                .filter(_ -> removesVoter(now.health(), plan.steps()));
+        return panicking
+                .filter(_ -> isAllHealthy(now))
+                .<Planned>map(version -> refuseUntilPatched(now, version))
+                .orElseGet(() -> plan.withMoreRemarks(
+                                noteFinalUpgrade(now, plan.steps()).stream().toList())
+                        .remarking(panicking.map(VersionHazards::restartPanicWarning).stream()
+                                .toList())
+                        .remarking(remarks(now.health().versions(), plan.steps())));
+    }
+
+    /// etcd raises the cluster's version as soon as the last member that is down or on the old one has left.
+    private static Optional<Remark> noteFinalUpgrade(PlanContext now, List<Step> steps) {
+        var health = now.health();
+        var leaving = health.members().stream()
+                .filter(member -> steps.stream()
+                        .anyMatch(step -> step.effects().quorum().equals(new Change.RemoveMember(member.id()))))
+                .toList();
+        var isLast = !leaving.isEmpty()
+                && health.members().stream().allMatch(member -> health.healthy(member) || leaving.contains(member));
+        var line = VersionStep.line(now.version());
+        return now.seen()
+                .clusterVersion()
+                .filter(agreed -> isLast && agreed.minor() < now.version().minor())
+                .map(VersionStep::line)
+                .map(old -> Remark.of(
+                        Remark.Kind.FINAL_UPGRADE,
+                        "This plan ends an upgrade. The cluster's version is still " + old
+                                + ", and all other members run etcd " + line + ". The removal of "
+                                + leaving.getFirst().where()
+                                + " makes the upgrade to " + line + " final, and " + old
+                                + " no longer starts afterwards."));
+    }
+
+    /// Returns the card's remarks for running these steps on members of these versions.
+    public static List<String> remarks(List<Version> versions, List<Step> steps) {
+        var promotes = steps.stream().anyMatch(step -> step.effects().quorum() instanceof Change.Promote);
+        return versions.stream()
+                .filter(VersionEffect.PROMOTION_NOT_SAVED::in)
+                .filter(_ -> promotes)
+                .min(Version::compareTo)
+                .map(VersionEffect.PROMOTION_NOT_SAVED::words)
+                .stream()
+                .toList();
+    }
+
+    private static String restartPanicWarning(Version version) {
+        return "WARNING: " + VersionEffect.RESTART_PANICS.words(version);
+    }
+
+    private static boolean removesVoter(ClusterHealth.Clear health, List<Step> steps) {
+        return steps.stream()
+                .anyMatch(step -> step.effects().quorum() instanceof Change.RemoveMember(var id)
+                        && health.member(id).filter(Member::voter).isPresent());
+    }
+
+    /// Checks that nothing is wrong, so that there is time to install another release first.
+    private static boolean isAllHealthy(PlanContext now) {
+        var health = now.health();
+        return health.quorum().healthy() == health.quorum().voters()
+                && health.quorum().failureTolerance() > 0
+                && health.alarms().isEmpty()
+                && !(DataComparison.of(now.seen(), health) instanceof DataComparison.Different);
+    }
+
+    private static Refusal refuseUntilPatched(PlanContext now, Version version) {
+        var row = VersionEffect.RESTART_PANICS;
+        return RefusalFactory.forRequest(now.ask())
+                .refuse(
+                        "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
+                        Remedy.beforeAskingAgain("Nothing is wrong yet. First install the newest " + version.major()
+                                + "." + version.minor() + ", one member at a time."));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.plan.HostCheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Overrides for etcd in a container, which a unit's variables do not reach. `docker run` and `podman run` get `--env`
+/// before the image. A static pod gets another manifest mounted over its own, so that the file stays untouched and a
+/// reboot ends the override.
+record ContainerOverrides(
+        RefusalFactory refusals, Address at, HostView.UnitFacts unit, Container container, String stamp) {
+    UnitOverrides.Result forJoining(BootstrapSettings bootstrap) {
+        var settings = bootstrap.settings();
+        settings.put("ETCD_NAME", bootstrap.name());
+        // etcd treats an empty variable as unset.
+        container.environment().keySet().stream()
+                .filter(BootstrapSettings::isBootstrapVariable)
+                .forEach(variable -> settings.putIfAbsent(variable, ""));
+        return Address.isValid(bootstrap.name())
+                ? buildOverrides(settings, BootstrapSettings::isBootstrapFlag)
+                : refuse("gives the member a name that would have to be quoted");
+    }
+
+    UnitOverrides.Result forSingleStart(SortedMap<String, String> settings) {
+        return buildOverrides(settings, _ -> false);
+    }
+
+    private UnitOverrides.Result buildOverrides(SortedMap<String, String> settings, Predicate<String> contradicts) {
+        var dropped = contradicts.or(
+                flag -> flag.startsWith("-") && settings.containsKey(BootstrapSettings.toVariable(flag)));
+        if (container.command().contains("-c") || !unit.arguments().stream().allMatch(UnitOverrides::canBeQuoted)) {
+            return refuse("starts etcd through a shell inside its container");
+        }
+        return container.isPod() ? overridePodManifest(settings, dropped) : overrideRunCommand(settings, dropped);
+    }
+
+    private UnitOverrides.Result overrideRunCommand(SortedMap<String, String> settings, Predicate<String> dropped) {
+        var words = unit.expanded(unit.arguments());
+        var run = ContainerRun.of(words).orElseThrow();
+        var arguments = new ArrayList<>(words.subList(0, run.imageAt()));
+        settings.forEach((variable, value) -> arguments.add("--env=" + variable + "=" + value));
+        arguments.add(run.image());
+        arguments.addAll(EnvironmentOverrides.removeFlags(run.command(), dropped));
+        var variables = new TreeMap<>(container.environment());
+        variables.putAll(settings);
+        return toOverrides(UnitOverrides.renderExecStart(arguments), Optional.empty(), arguments, variables);
+    }
+
+    private UnitOverrides.Result overridePodManifest(SortedMap<String, String> settings, Predicate<String> dropped) {
+        var inEnv = settings.keySet().stream()
+                .filter(key -> container.environment().containsKey(key))
+                .toList();
+        if (!inEnv.isEmpty()) {
+            return refuse("has a manifest with "
+                    + (inEnv.stream().anyMatch(BootstrapSettings::isBootstrapVariable)
+                            ? "bootstrap settings"
+                            : inEnv.getFirst())
+                    + " under `env`");
+        }
+        var command = new ArrayList<>(EnvironmentOverrides.removeFlags(container.command(), dropped));
+        settings.forEach((variable, value) -> command.add("--" + BootstrapSettings.toKey(variable) + "=" + value));
+        var list = command.stream()
+                .map(word -> "      \""
+                        + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"")
+                .collect(Collectors.joining(",\n", "[\n", "]"));
+        var file = new UnitOverrides.SettingsFile(
+                UnitOverrides.settingsFilePath(stamp, ".yaml"),
+                "root",
+                container.template().replace('"' + Container.COMMAND + '"', list));
+        return toOverrides(
+                "ExecStartPre=/bin/mount --bind -o ro " + file.path() + " " + Container.MANIFEST + "\n",
+                Optional.of(file),
+                command,
+                container.environment());
+    }
+
+    private UnitOverrides.Result toOverrides(
+            String lines,
+            Optional<UnitOverrides.SettingsFile> file,
+            List<String> arguments,
+            SortedMap<String, String> variables) {
+        var path = UnitOverrides.dropInPath(unit, stamp);
+        return new UnitOverrides.Built(new UnitOverrides(
+                path,
+                UnitOverrides.dropInHeader() + lines,
+                file,
+                new HostCheck.Computed(
+                        at,
+                        unit.name(),
+                        unit.environment(),
+                        arguments,
+                        UnitOverrides.dropInOrderWith(unit, path),
+                        variables)));
+    }
+
+    private UnitOverrides.Result refuse(String why) {
+        return new UnitOverrides.Refused(refusals.refuse(
+                unit.name() + " on " + at + " " + why + ".",
+                Remedy.beforeAskingAgain(
+                        "Write the container's command as `etcd --name=NAME --initial-cluster=LIST ...`.")));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.RaftLogReplay;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.plan.DiskSpace;
+import dev.quorate.core.plan.Refusal;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The part of an override that lets a new member replay a log that may outgrow its quota: no quota, and a
+/// defragmentation at each start. A learner refuses the Defragment call, and the restart of a voter could cost the
+/// quorum.
+///
+/// The data stays equal. A member over its quota still applies the write, and only the alarm makes members refuse one.
+/// The alarm and its end are entries of the log, which every member applies at the same point.
+///
+/// - `version`: the etcd that will start there
+/// - `quota`: the one that its own settings give it
+public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay replay, long quota) {
+    private static final String THRESHOLD = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES";
+    private static final String OLD_THRESHOLD = "ETCD_EXPERIMENTAL_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES";
+
+    /// Returns nothing where the replay cannot come near the quota. `running` is what the members run.
+    public static Optional<QuotaOverride> ifNeeded(
+            ClusterState seen, EtcdHost place, Version running, RaftLogReplay replay) {
+        var quota = MemberQuota.forHost(place.address(), seen, Set.of()).bytes();
+        var version = place.facts().etcdVersion().orElse(running);
+        return Optional.of(new QuotaOverride(place, version, replay, quota)).filter(_ -> replay.canExceedQuota(quota));
+    }
+
+    /// etcd 3.6 knows both names of the threshold, and exits if it gets both.
+    SortedMap<String, String> settings() {
+        var settings = new TreeMap<>(Map.of(MemberQuota.VARIABLE, "-1"));
+        if (defragmentsItself()) {
+            var isOld = !version.isAtLeast(3, 6, 0)
+                    || (!version.isAtLeast(3, 7, 0)
+                            && place.unit().setting(OLD_THRESHOLD).isPresent());
+            settings.put(isOld ? OLD_THRESHOLD : THRESHOLD, "1");
+        }
+        return settings;
+    }
+
+    /// Returns the drop-in's line for etcd 3.4. etcdctl runs as the owner of the file, which it replaces. It is
+    /// skipped while an etcd has the file locked, as after a restart of kubelet alone.
+    String dropInLines() {
+        return defragmentsItself()
+                ? ""
+                : "ExecStartPre=-/bin/sh -c 'db=$$1/member/snap/db; test -f $$db && flock -n $$db true || exit 0;"
+                        + " exec setpriv --reuid=$$(stat -c %%u $$db) --regid=$$(stat -c %%g $$db) --keep-groups"
+                        + " env -i ETCDCTL_API=3 " + findEtcdctl().orElseThrow() + " defrag --data-dir $$1' sh "
+                        + place.dataDirectory() + "\n";
+    }
+
+    Optional<Refusal> findRefusal(RefusalFactory refusals) {
+        var at = place.address();
+        var why = "The new member on " + at + " may replay the whole raft log, outgrow its quota of "
+                + Amounts.bytes(quota) + " and raise NOSPACE. ";
+        var raise =
+                "On " + at + ", raise quota-backend-bytes to at least " + 2 * replay.peakBytes() + ". Then ask again.";
+        var needed = DiskSpace.forMember(replay.databaseBytes() + Math.max(0, replay.logBytes() - DiskSpace.LOG_BYTES));
+        var free = place.facts().freeBytes();
+        return refusals.refuseIf(
+                        !version.hasLearners(),
+                        why + "etcd " + version + " has no learners, so I cannot shrink it before it votes.",
+                        raise)
+                .or(() -> refusals.refuseIf(
+                        !defragmentsItself() && !place.dataDirectory().matches("[\\w./@+-]+"),
+                        why + "I cannot defragment it, because the path " + place.dataDirectory()
+                                + " would have to be quoted.",
+                        raise))
+                .or(() -> refusals.refuseIf(
+                        !defragmentsItself() && findEtcdctl().isEmpty(),
+                        why + "I need etcdctl on that host to defragment it.",
+                        Remedy.beforeAskingAgain(
+                                "Put the etcdctl of etcd " + version + " into /usr/local/bin on " + at + ".")))
+                .or(() -> new WrapperScriptGuards(refusals, place)
+                        .refuseIfScriptSets(settings().keySet()))
+                .or(() -> refusals.refuseIf(
+                        free < needed,
+                        "The disk of " + at + " has " + Amounts.bytes(free) + " free. The new member needs "
+                                + Amounts.bytes(needed) + ", because it may replay the whole raft log.",
+                        Remedy.beforeAskingAgain("Free space there.")));
+    }
+
+    public String remark() {
+        return place.address() + " may replay the whole raft log, outgrow its quota of " + Amounts.bytes(quota)
+                + " and raise NOSPACE. So it joins without a quota. Before it votes, I restart it twice: to defragment"
+                + " it, and to give it its quota back.";
+    }
+
+    private boolean defragmentsItself() {
+        return version.isAtLeast(3, 5, 0);
+    }
+
+    private Optional<String> findEtcdctl() {
+        var facts = place.facts();
+        return facts.tools().stream()
+                .filter(tool -> tool.endsWith("/etcdctl"))
+                .filter(tool ->
+                        !facts.toolVersions().getOrDefault(tool, version).isAtLeast(3, 6, 0))
+                .findFirst();
+    }
+}

@@ -1,0 +1,160 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Subject;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Refusal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// The refusals that all runbooks share. `what` is the sentence that says what was not done.
+public record RefusalFactory(String what) {
+    private static final int MOST_CAUSES = 4;
+
+    public Refusal refuse(String why, Remedy remedy) {
+        return new Refusal(what, why, remedy);
+    }
+
+    /// For a remedy that holds no command which asks for a plan.
+    public Refusal refuse(String why, String instead) {
+        return refuse(why, Remedy.byHand(instead));
+    }
+
+    public Optional<Refusal> refuseIf(boolean holds, String why, Remedy remedy) {
+        return holds ? Optional.of(refuse(why, remedy)) : Optional.empty();
+    }
+
+    public Optional<Refusal> refuseIf(boolean holds, String why, String instead) {
+        return refuseIf(holds, why, Remedy.byHand(instead));
+    }
+
+    public static RefusalFactory forRequest(Ask ask) {
+        return new RefusalFactory("I planned nothing for " + ask.cluster() + ".");
+    }
+
+    public Refusal unsafeStart(StartVerdict.Unsafe unsafe) {
+        return refuse(
+                unsafe.why(),
+                unsafe.reason() == StartVerdict.Reason.SETTINGS
+                        ? unsafe.remedy().thenAskAgain()
+                        : unsafe.remedy());
+    }
+
+    /// Refuses if the [Guard] objects to this change of the member at `peerUrl`.
+    public Optional<Refusal> checkChange(Change change, ClusterHealth.Clear health, Url peerUrl) {
+        return Guard.objection(change, health, peerUrl).map(objection -> refuse(objection.why(), objection.remedy()));
+    }
+
+    public Refusal forCause(Finding cause) {
+        return refuse((cause.summary() + " " + cause.meaning()).strip(), Remedy.of(cause.cures()));
+    }
+
+    /// Also names the other hosts on which `all` findings have the same cause.
+    public Refusal forCause(Finding cause, List<Finding> all) {
+        return refuse(
+                forCause(cause).why()
+                        + FindingText.alsoNeededOn(cause, all).map(" "::concat).orElse(""),
+                Remedy.of(cause.cures()));
+    }
+
+    /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes. The advisor adds the next
+    /// step.
+    public Refusal unclearCluster(ClusterState seen) {
+        var causes = Findings.detect(seen).stream().filter(Finding::matters).toList();
+        var why = causes.stream()
+                .sorted(Comparator.comparing(cause -> cause.subject() instanceof Subject.Host))
+                .limit(MOST_CAUSES)
+                .map(cause -> cause.equals(causes.getFirst()) ? forCause(cause).why() : cause.summary())
+                .collect(Collectors.joining(" "));
+        return refuse(why, Remedy.unlessDiagnosed("Ask " + BotCommand.DIAGNOSE + " for the next step."));
+    }
+
+    /// Refuses during a rolling upgrade from etcd 2 to 3: neither the v2 nor the v3 forms fit all members.
+    public Optional<Refusal> refuseMixedMajors(ObservedVersions versions) {
+        return refuseIf(
+                versions.isMixed(),
+                "The cluster is in the middle of an upgrade from etcd 2 to 3: " + versions.describe() + ".",
+                Remedy.beforeAskingAgain(
+                        "Finish the upgrade or roll it back, so that all members run the same minor version."));
+    }
+
+    public Refusal noHostForV2Backup(Version version) {
+        return refuse(
+                "The cluster runs etcd " + version
+                        + ", so I need to run `etcdctl backup` on the host of a healthy voter. I cannot see the data"
+                        + " on any such host.",
+                Remedy.beforeAskingAgain("Make one of these hosts reachable for me (see `health`)."));
+    }
+
+    /// Refuses if no voter is healthy, as when the endpoints answer as members that are not in the list.
+    public Optional<Refusal> refuseIfNoneHealthy(ClusterHealth.Clear health) {
+        return refuseIf(
+                health.healthyVoters().isEmpty(),
+                "I see no healthy voter, so the cluster may have lost its quorum.",
+                Remedy.unlessDiagnosed("Ask `health` to see what is wrong with each member."));
+    }
+
+    public Refusal hostUnknown(Address address) {
+        return refuse(
+                "The host " + address + " is not in my configuration, and I connect only to configured hosts.",
+                Remedy.beforeAskingAgain(
+                        "Add it to the cluster's `endpoints` or `hosts`, and run `systemctl reload quorate` on my"
+                                + " host."));
+    }
+
+    public Refusal hostUnreached(HostView.Unreached host) {
+        return refuse(
+                "I cannot work on " + host.address() + ": " + host.why() + ". Nothing was changed.", host.instead());
+    }
+
+    public Refusal foreignManager(Address at, String manager) {
+        return foreignManager(
+                at,
+                manager,
+                Distribution::changingMembers,
+                "First copy etcd's data on " + at
+                        + " to a safe place: I have not checked that the other members have all of it. Then use the"
+                        + " tool that set up this etcd, or work by hand. etcd's guide \"Runtime reconfiguration\" has"
+                        + " the steps.");
+    }
+
+    private Refusal foreignManager(Address at, String manager, Function<Distribution, String> way, String otherwise) {
+        return refuse(
+                "etcd on " + at + " is run by " + manager + ", which would undo my changes.",
+                Distribution.named(manager)
+                        .map(known -> "Use the tools of " + manager + " instead. " + way.apply(known))
+                        .orElse(otherwise));
+    }
+
+    public Refusal foreignWithoutQuorum(Address at, String manager) {
+        return foreignManager(
+                at,
+                manager,
+                Distribution::recovering,
+                "First copy etcd's data on every host to a safe place, and find the newest. Then use the tool that set"
+                        + " up this etcd, or work by hand. etcd's guide \"Disaster recovery\" has the steps.");
+    }
+
+    public Refusal noUnit(Address at, String why) {
+        return refuse(
+                "No systemd unit on " + at + " runs etcd: " + why + ".",
+                Remedy.beforeAskingAgain("Install etcd there and enable its unit, without starting it."));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The steps that permanently remove a member and retire its host: the unit is disabled and stopped, and the data is
+/// set aside. If a removed member started again, it would bring an old log to the cluster or become a proxy. Its log
+/// stays in place until the removal, because a listed member may be needed for the quorum, even a dead one.
+///
+/// - `place`: empty if its host cannot be worked on
+public record RemovalSteps(PlanContext now, Member member, Optional<EtcdHost> place) {
+    /// The member keeps voting until it is removed from the list, and is stopped afterwards.
+    public List<Step> removeFollower(Check before) {
+        var steps = new ArrayList<Step>();
+        steps.add(now.removeMember(member, before));
+        place.ifPresent(host -> {
+            disableIfEnabled(host).map(Step::forGood).ifPresent(steps::add);
+            steps.add(HostSteps.stopAndMask(host, Risk.CHANGING, new ClusterCheck.Absent(member.id()))
+                    .forGood());
+            steps.add(moveDataAside(host));
+            unmaskIfSafe(host).ifPresent(steps::add);
+        });
+        return steps;
+    }
+
+    /// Like `removeFollower`, for a member that leads or may lead by then: leadership is moved first. etcd 2 cannot
+    /// move it, so the member is stopped first and the others elect a leader.
+    public List<Step> removeLeader(Check before) {
+        return switch (now.generation()) {
+            case V2 -> stopThenRemove(before);
+            case V3 -> {
+                var steps = new ArrayList<>(List.of(now.moveLeaderFrom(member)));
+                steps.addAll(removeFollower(before));
+                yield steps;
+            }
+        };
+    }
+
+    private List<Step> stopThenRemove(Check before) {
+        var steps = new ArrayList<Step>();
+        place.ifPresent(host -> {
+            disableIfEnabled(host).ifPresent(steps::add);
+            steps.add(HostSteps.stopVoter(host, member, before));
+        });
+        steps.add(now.waitUntilAnotherLeads(member));
+        steps.add(now.removeMember(member, new ClusterCheck.StillDown(member.id())));
+        place.ifPresent(host -> steps.add(moveDataAside(host)));
+        place.flatMap(RemovalSteps::unmaskIfSafe).ifPresent(steps::add);
+        return steps;
+    }
+
+    /// A mask that stayed would be in the way of a later `add member`. It stays only where another unit may pull
+    /// etcd in: one requires it, or it cannot be disabled.
+    public static Optional<Step> unmaskIfSafe(EtcdHost host) {
+        if (host.unit().isPod()) {
+            return Optional.of(StaticPodSteps.startKubeletAlone(host));
+        }
+        var empty = new HostCheck.NoData(host.address(), host.dataDirectory());
+        return (host.unit().startsAtBoot() || host.unit().enablement().equals("disabled"))
+                        && host.host().facts().dependents().listEtcdStarters().isEmpty()
+                ? Optional.of(HostSteps.unmaskForGood(host, empty, Risk.CHANGING))
+                : Optional.empty();
+    }
+
+    private static Optional<Step> disableIfEnabled(EtcdHost host) {
+        return host.unit().startsAtBoot() ? Optional.of(HostSteps.disableUnit(host, Risk.CHANGING)) : Optional.empty();
+    }
+
+    private Step moveDataAside(EtcdHost host) {
+        return HostSteps.moveDataAside(host, FileTimestamp.suffix(now.seen()), Risk.CHANGING)
+                .forGood();
+    }
+}
