@@ -1,17 +1,5 @@
 package dev.quorate.deploy.backup;
 
-import dev.quorate.backup.AccessKey;
-import dev.quorate.backup.AgeKeys;
-import dev.quorate.backup.AwsEnvironment;
-import dev.quorate.backup.BucketShelf;
-import dev.quorate.backup.CredentialSource;
-import dev.quorate.backup.EncryptedPlace;
-import dev.quorate.backup.EtcdPrograms;
-import dev.quorate.backup.FolderShelf;
-import dev.quorate.backup.ProgramDrill;
-import dev.quorate.backup.S3Bucket;
-import dev.quorate.backup.S3Credentials;
-import dev.quorate.backup.Shelf;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.OffSiteStorage;
@@ -21,6 +9,18 @@ import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.SnapshotSettings;
 import dev.quorate.etcd.SnapshotDirectory;
+import dev.quorate.snapshot.AgeKeys;
+import dev.quorate.snapshot.AwsEnvironment;
+import dev.quorate.snapshot.CredentialSource;
+import dev.quorate.snapshot.EncryptedStorage;
+import dev.quorate.snapshot.EtcdPrograms;
+import dev.quorate.snapshot.FileStorage;
+import dev.quorate.snapshot.FolderFileStorage;
+import dev.quorate.snapshot.LocalRestoreTester;
+import dev.quorate.snapshot.S3AccessKey;
+import dev.quorate.snapshot.S3Bucket;
+import dev.quorate.snapshot.S3Credentials;
+import dev.quorate.snapshot.S3FileStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -39,7 +39,7 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
                 cluster.snapshots().map(SnapshotSettings::schedule),
                 new SnapshotSource(etcd, cluster.inventory().endpoints()),
                 new SnapshotDirectory(folderOf(store, cluster)),
-                new ProgramDrill(drills(), programs(), clock),
+                new LocalRestoreTester(drills(), programs(), clock),
                 secondPlace().map(OffSiteStorage.class::cast));
     }
 
@@ -59,7 +59,7 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
                         .toList()));
     }
 
-    public Optional<EncryptedPlace> secondPlace() throws IOException {
+    public Optional<EncryptedStorage> secondPlace() throws IOException {
         var to = cluster.snapshots().flatMap(SnapshotSettings::copyTo);
         if (to.isEmpty()) {
             return Optional.empty();
@@ -69,15 +69,15 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
         var keys = keyFile.isPresent()
                 ? keyFile.get().as(text -> AgeKeys.of(text, recipients))
                 : AgeKeys.of("", recipients);
-        return Optional.of(new EncryptedPlace(shelf(to.get().target()), keys));
+        return Optional.of(new EncryptedStorage(shelf(to.get().target()), keys));
     }
 
-    private Shelf shelf(SnapshotSettings.Target target) {
+    private FileStorage shelf(SnapshotSettings.Target target) {
         var name = cluster.inventory().name().value();
         return switch (target) {
-            case SnapshotSettings.Folder(var path) -> new FolderShelf(path, name);
+            case SnapshotSettings.Folder(var path) -> new FolderFileStorage(path, name);
             case SnapshotSettings.S3 s3 ->
-                new BucketShelf(
+                new S3FileStorage(
                         new S3Bucket(
                                 s3.server(),
                                 s3.bucket(),
@@ -97,11 +97,12 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
             case SnapshotSettings.Key(var id, var secret, var token) ->
                 new CredentialSource.Stored(
                         "`access-key-id` and `secret-key-file`",
-                        () -> new AccessKey(
+                        () -> new S3AccessKey(
                                 id,
                                 secret.as(BackupWiring::notEmpty),
                                 token.isPresent() ? token.get().as(BackupWiring::notEmpty) : ""));
-            case SnapshotSettings.Provided(var by) -> new AwsEnvironment(System.getenv()).source(by, s3.region());
+            case SnapshotSettings.Provided(var by) ->
+                new AwsEnvironment(System.getenv()).credentialSource(by, s3.region());
         };
     }
 

@@ -1,8 +1,5 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.backup.BucketShelf;
-import dev.quorate.backup.EncryptedPlace;
-import dev.quorate.backup.EtcdPrograms;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
@@ -11,6 +8,9 @@ import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.snapshot.IoErrorText;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.backup.BackupWiring;
+import dev.quorate.snapshot.EncryptedStorage;
+import dev.quorate.snapshot.EtcdPrograms;
+import dev.quorate.snapshot.S3FileStorage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,22 +54,23 @@ record BackupFindings(BackupWiring wiring, ClusterState seen) {
             return Optional.of(CheckLine.fail(about("etcd 2 has none"), "remove `snapshots` from this cluster"));
         }
         return Optional.of(wiring.programs()
-                .fitting(version.get())
-                .map(kit -> CheckLine.ok(about("restore tests use etcd " + kit.version() + " from " + kit.etcd())))
+                .findToolset(version.get())
+                .map(toolset ->
+                        CheckLine.ok(about("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))
                 .orElseGet(() -> CheckLine.warn(
-                        about(EtcdPrograms.lacking(version.get()) + ", so they are only read"),
+                        about(EtcdPrograms.describeMissing(version.get()) + ", so they are only read"),
                         "unpack that release of etcd into a folder, and name it in `drill-with`")));
     }
 
-    private CheckLine tried(EncryptedPlace place) {
+    private CheckLine tried(EncryptedStorage place) {
         try {
             var copies = place.list(Cancellation.NEVER).size();
             var works = about(place.name() + " can be written and read, and holds " + Amounts.count(copies, "snapshot")
-                    + (place.shelf() instanceof BucketShelf s3
-                            ? "; credentials from " + s3.bucket().credentials().origin()
+                    + (place.storage() instanceof S3FileStorage s3
+                            ? "; credentials from " + s3.bucket().credentials().describeSource()
                             : "")
                     + (place.canDecrypt() ? "" : "; a restore from there needs `key-file`"));
-            return place.tryOut()
+            return place.testAccess()
                     .map(why -> CheckLine.warn(
                             works + ". Deleting fails: " + why, "allow it, or remove old copies yourself"))
                     .orElseGet(() -> CheckLine.ok(works));

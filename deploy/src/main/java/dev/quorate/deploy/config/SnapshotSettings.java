@@ -1,8 +1,8 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.backup.AwsEnvironment;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.snapshot.AwsEnvironment;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +33,7 @@ public record SnapshotSettings(SnapshotSchedule schedule, List<Path> programs, O
 
     public record Key(String id, SecretFile secret, Optional<SecretFile> token) implements Login {}
 
-    public record Provided(AwsEnvironment.Choice by) implements Login {}
+    public record Provided(AwsEnvironment.CredentialKind by) implements Login {}
 
     public List<SecretFile> secrets() {
         return copyTo.stream()

@@ -1,12 +1,12 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.backup.AgeKeys;
-import dev.quorate.backup.AwsEnvironment;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.snapshot.AgeKeys;
+import dev.quorate.snapshot.AwsEnvironment;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -160,7 +160,7 @@ final class SnapshotsSection {
         if (Stream.of("access-key-id", "secret-key-file", "session-token-file")
                 .allMatch(key -> section.find(key).isEmpty())) {
             return new SnapshotSettings.Provided(
-                    chosen.map(SnapshotsSection::choice).orElse(AwsEnvironment.Choice.ENVIRONMENT));
+                    chosen.map(SnapshotsSection::choice).orElse(AwsEnvironment.CredentialKind.ENVIRONMENT));
         }
         if (chosen.isPresent()) {
             throw chosen.get()
@@ -172,10 +172,10 @@ final class SnapshotsSection {
                 section.find("session-token-file").map(file -> SecretFile.at(file, "s3-token")));
     }
 
-    private static AwsEnvironment.Choice choice(YamlField field) {
+    private static AwsEnvironment.CredentialKind choice(YamlField field) {
         var wanted = "environment, web-identity, container or instance-role";
-        return Stream.of(AwsEnvironment.Choice.values())
-                .filter(choice -> choice.word().equalsIgnoreCase(field.text(wanted)))
+        return Stream.of(AwsEnvironment.CredentialKind.values())
+                .filter(credentialKind -> credentialKind.configValue().equalsIgnoreCase(field.text(wanted)))
                 .findFirst()
                 .orElseThrow(() -> field.wrong("not a source of credentials; write " + wanted));
     }

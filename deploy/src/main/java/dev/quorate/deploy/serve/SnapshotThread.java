@@ -1,6 +1,5 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.backup.ProgramDrill;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
@@ -8,6 +7,7 @@ import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.Configuration;
+import dev.quorate.snapshot.LocalRestoreTester;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ final class SnapshotThread implements AutoCloseable {
 
     private static void sweep(BackupWiring wiring) {
         try {
-            ProgramDrill.sweep(wiring.drills());
+            LocalRestoreTester.deleteLeftovers(wiring.drills());
         } catch (IOException e) {
             LOG.warn("what an earlier restore test left in {} cannot be removed", wiring.drills(), e);
         }

@@ -1,10 +1,10 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.backup.AwsEnvironment;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.snapshot.AwsEnvironment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,6 @@
 package dev.quorate.deploy.serve;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
-import dev.quorate.backup.AgeKeys;
-import dev.quorate.backup.EncryptedPlace;
-import dev.quorate.backup.EtcdPrograms;
-import dev.quorate.backup.FolderShelf;
-import dev.quorate.backup.ProgramDrill;
 import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
@@ -24,6 +19,11 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.EtcdAccess;
 import dev.quorate.etcd.EtcdByGeneration;
 import dev.quorate.etcd.SnapshotDirectory;
+import dev.quorate.snapshot.AgeKeys;
+import dev.quorate.snapshot.EncryptedStorage;
+import dev.quorate.snapshot.EtcdPrograms;
+import dev.quorate.snapshot.FolderFileStorage;
+import dev.quorate.snapshot.LocalRestoreTester;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -93,8 +93,9 @@ abstract class KeeperStories {
                         Optional.of(new SnapshotSchedule(Duration.ofHours(6), 2)),
                         new SnapshotSource(port, List.of(etcd.url())),
                         withDisk(folder),
-                        new ProgramDrill(home.resolve("drills"), new EtcdPrograms(programs), clock),
-                        Optional.of(new EncryptedPlace(new FolderShelf(home.resolve("second"), "prod"), keys)))),
+                        new LocalRestoreTester(home.resolve("drills"), new EtcdPrograms(programs), clock),
+                        Optional.of(
+                                new EncryptedStorage(new FolderFileStorage(home.resolve("second"), "prod"), keys)))),
                 new SnapshotScheduler.Context(
                         () -> open, _ -> Lineage.UNKNOWN, _ -> false, (_, text) -> room.add(text)),
                 () -> leads,

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A prefix in an S3-compatible bucket. Files go and come in parts, one at a time, so memory does not grow with them.
-public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
+public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStorage {
     /// S3 takes 10,000 parts of at least 5 MiB, so a snapshot may have 78 GiB.
     static final int PART_BYTES = 8 << 20;
 
@@ -35,38 +35,38 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
     }
 
     @Override
-    public Visit visit(Cancellation cancellation) throws IOException {
-        return new Keys(new S3Calls(bucket, cancellation), bucket.prefix() + cluster + "/");
+    public Session openSession(Cancellation cancellation) throws IOException {
+        return new BucketSession(new S3Client(bucket, cancellation), bucket.prefix() + cluster + "/");
     }
 
-    private record Keys(S3Calls s3, String prefix) implements Visit {
+    private record BucketSession(S3Client s3, String prefix) implements Session {
 
         @Override
-        public List<Entry> entries() throws IOException {
+        public List<Entry> listEntries() throws IOException {
             var entries = new ArrayList<Entry>();
             var query = new HashMap<>(Map.of("list-type", "2", "prefix", prefix, "delimiter", "/"));
             for (var pages = 0; pages < MOST_PAGES; pages++) {
-                var page = s3.xml(HttpMethod.GET, "", query, new byte[0]);
+                var page = s3.sendForXml(HttpMethod.GET, "", query, new byte[0]);
                 for (var object : page.childrenWithName("Contents")) {
-                    var key = S3Calls.text(object, "Key");
+                    var key = S3Client.childText(object, "Key");
                     if (key.startsWith(prefix)) {
                         entries.add(new Entry(
                                 key.substring(prefix.length()),
-                                size(object),
-                                S3Calls.text(object, "ETag") + S3Calls.text(object, "LastModified")));
+                                parseSize(object),
+                                S3Client.childText(object, "ETag") + S3Client.childText(object, "LastModified")));
                     }
                 }
-                if (!S3Calls.text(page, "IsTruncated").equals("true")) {
+                if (!S3Client.childText(page, "IsTruncated").equals("true")) {
                     return entries;
                 }
-                query.put("continuation-token", S3Calls.text(page, "NextContinuationToken"));
+                query.put("continuation-token", S3Client.childText(page, "NextContinuationToken"));
             }
             throw new IOException("its list has more than " + MOST_PAGES + " pages");
         }
 
-        private static long size(XmlElement object) throws IOException {
+        private static long parseSize(XmlElement object) throws IOException {
             try {
-                return Long.parseLong(S3Calls.text(object, "Size"));
+                return Long.parseLong(S3Client.childText(object, "Size"));
             } catch (NumberFormatException e) {
                 throw new IOException("its list has an object without a size", e);
             }
@@ -74,14 +74,14 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
 
         @Override
         public InputStream read(String name) throws IOException {
-            var ranges = new Ranges(s3, prefix + name);
-            var _ = ranges.part();
+            var ranges = new RangeInputStream(s3, prefix + name);
+            var _ = ranges.currentPart();
             return ranges;
         }
 
         @Override
         public Upload write(String name) {
-            return new Multipart(s3, prefix + name);
+            return new S3Upload(s3, prefix + name);
         }
 
         @Override
@@ -95,32 +95,32 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
         }
     }
 
-    private static final class Ranges extends InputStream {
-        private final S3Calls s3;
+    private static final class RangeInputStream extends InputStream {
+        private final S3Client s3;
         private final String key;
         private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
         private byte[] range = new byte[0];
         private long fetched;
         private boolean isLast;
 
-        Ranges(S3Calls s3, String key) {
+        RangeInputStream(S3Client s3, String key) {
             this.s3 = s3;
             this.key = key;
         }
 
         @Override
         public int read() throws IOException {
-            return part().read();
+            return currentPart().read();
         }
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
-            return length == 0 ? 0 : part().read(bytes, offset, length);
+            return length == 0 ? 0 : currentPart().read(bytes, offset, length);
         }
 
-        private ByteArrayInputStream part() throws IOException {
+        private ByteArrayInputStream currentPart() throws IOException {
             if (part.available() == 0 && !isLast) {
-                range = s3.range(key, fetched, RANGE_BYTES, range);
+                range = s3.readRange(key, fetched, RANGE_BYTES, range);
                 fetched += range.length;
                 isLast = range.length != RANGE_BYTES;
                 part = new ByteArrayInputStream(range);
@@ -130,10 +130,10 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
     }
 
     /// The library's own helper for this has no bound on the parts in flight.
-    private static final class Multipart implements Upload {
-        private static final Logger LOG = LoggerFactory.getLogger(BucketShelf.class);
+    private static final class S3Upload implements Upload {
+        private static final Logger LOG = LoggerFactory.getLogger(S3FileStorage.class);
 
-        private final S3Calls s3;
+        private final S3Client s3;
         private final String key;
         private final StringBuilder sent = new StringBuilder();
         private byte[] part = new byte[SMALL_BYTES];
@@ -141,7 +141,7 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
         private int filled;
         private Optional<String> upload = Optional.empty();
 
-        Multipart(S3Calls s3, String key) {
+        S3Upload(S3Client s3, String key) {
             this.s3 = s3;
             this.key = key;
         }
@@ -150,7 +150,7 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
         public void add(byte[] bytes, int offset, int length) throws IOException {
             for (var done = 0; done < length; ) {
                 if (filled == PART_BYTES) {
-                    send(part);
+                    sendPart(part);
                 } else if (filled == part.length) {
                     part = Arrays.copyOf(part, PART_BYTES);
                 }
@@ -161,11 +161,11 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
             }
         }
 
-        private void send(byte[] bytes) throws IOException {
+        private void sendPart(byte[] bytes) throws IOException {
             if (upload.isEmpty()) {
-                abortEarlier();
-                upload = Optional.of(
-                        S3Calls.text(s3.xml(HttpMethod.POST, key, Map.of("uploads", ""), new byte[0]), "UploadId"));
+                abortStaleUploads();
+                upload = Optional.of(S3Client.childText(
+                        s3.sendForXml(HttpMethod.POST, key, Map.of("uploads", ""), new byte[0]), "UploadId"));
             }
             count++;
             var tag = s3.send(
@@ -181,17 +181,17 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
         }
 
         /// Parts that a killed bot has left are invisible, and paid for. Not every key may list them.
-        private void abortEarlier() throws Cancellation.Preempted {
+        private void abortStaleUploads() throws Cancellation.Preempted {
             try {
                 var prefix = key.substring(0, key.lastIndexOf('/') + 1);
-                for (var open : s3.xml(HttpMethod.GET, "", Map.of("uploads", "", "prefix", prefix), new byte[0])
+                for (var open : s3.sendForXml(HttpMethod.GET, "", Map.of("uploads", "", "prefix", prefix), new byte[0])
                         .childrenWithName("Upload")) {
-                    var left = S3Calls.text(open, "Key");
-                    if (left.startsWith(prefix) && EncryptedPlace.isCopy(left.substring(prefix.length()))) {
+                    var left = S3Client.childText(open, "Key");
+                    if (left.startsWith(prefix) && EncryptedStorage.isCopyName(left.substring(prefix.length()))) {
                         s3.send(
                                 HttpMethod.DELETE,
                                 left,
-                                Map.of("uploadId", S3Calls.text(open, "UploadId")),
+                                Map.of("uploadId", S3Client.childText(open, "UploadId")),
                                 new byte[0]);
                     }
                 }
@@ -209,10 +209,10 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
                 s3.send(HttpMethod.PUT, key, Map.of(), last);
                 return;
             }
-            send(last);
+            sendPart(last);
             var list = "<CompleteMultipartUpload xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">" + sent
                     + "</CompleteMultipartUpload>";
-            var _ = s3.xml(
+            var _ = s3.sendForXml(
                     HttpMethod.POST,
                     key,
                     Map.of("uploadId", upload.orElseThrow()),

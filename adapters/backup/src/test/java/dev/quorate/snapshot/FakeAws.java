@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A bucket with Object Lock, STS, IMDSv2 and a container's agent on one port of loopback. It keeps no objects and
-/// computes no signatures; `BucketShelfTest` has a server for those.
+/// computes no signatures; `S3FileStorageTest` has a server for those.
 final class FakeAws implements AutoCloseable {
     /// Sends half of its body, and then nothing.
     static final Reply STALL = new Reply(200, "<ListBucket");

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.port.OffSiteStorage;
 import java.io.FilterInputStream;
@@ -7,21 +7,21 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /// The plain bytes of a copy. Tells a damaged copy from storage that fails while it is read.
-final class DecryptedCopy extends InputStream {
-    private final Shelf.Visit visit;
+final class DecryptingStream extends InputStream {
+    private final FileStorage.Session session;
     private InputStream stored = nullInputStream();
     private InputStream plain = nullInputStream();
-    private Optional<IOException> failureOfPlace = Optional.empty();
+    private Optional<IOException> storageFailure = Optional.empty();
 
-    private DecryptedCopy(Shelf.Visit visit) {
-        this.visit = visit;
+    private DecryptingStream(FileStorage.Session session) {
+        this.session = session;
     }
 
     /// Closing the result, or a failure here, closes the session.
-    static InputStream open(Shelf.Visit visit, String name, AgeKeys keys) throws IOException {
-        var copy = new DecryptedCopy(visit);
+    static InputStream open(FileStorage.Session session, String name, AgeKeys keys) throws IOException {
+        var copy = new DecryptingStream(session);
         try {
-            copy.stored = visit.read(name);
+            copy.stored = session.read(name);
             copy.readHeader(keys);
             return copy;
         } catch (IOException | RuntimeException e) {
@@ -32,19 +32,19 @@ final class DecryptedCopy extends InputStream {
 
     private void readHeader(AgeKeys keys) throws IOException {
         try {
-            plain = keys.decrypting(new FilterInputStream(stored) {
+            plain = keys.decryptFrom(new FilterInputStream(stored) {
                 @Override
                 public int read(byte[] bytes, int offset, int length) throws IOException {
                     try {
                         return super.read(bytes, offset, length);
                     } catch (IOException e) {
-                        failureOfPlace = Optional.of(e);
+                        storageFailure = Optional.of(e);
                         throw e;
                     }
                 }
             });
         } catch (IOException | RuntimeException _) {
-            throw failureOfPlace.orElseGet(() -> new OffSiteStorage.DamagedCopy(
+            throw storageFailure.orElseGet(() -> new OffSiteStorage.DamagedCopy(
                     "no key in `key-file` opens the copy, or its start is damaged", true));
         }
     }
@@ -60,14 +60,14 @@ final class DecryptedCopy extends InputStream {
         try {
             return plain.read(bytes, offset, length);
         } catch (IOException | RuntimeException _) {
-            throw failureOfPlace.orElseGet(
+            throw storageFailure.orElseGet(
                     () -> new OffSiteStorage.DamagedCopy("it was cut or changed after it was encrypted"));
         }
     }
 
     @Override
     public void close() throws IOException {
-        try (visit) {
+        try (session) {
             stored.close();
         }
     }

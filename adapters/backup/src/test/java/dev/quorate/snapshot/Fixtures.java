@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

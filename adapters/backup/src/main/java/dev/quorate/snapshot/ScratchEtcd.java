@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// A cluster of one member in a scratch folder. It listens on Unix sockets there and on no port: a port on loopback
 /// would serve every secret of the cluster to every user of this machine.
-record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Cancellation brake) {
+record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancellation brake) {
     private static final String NAME = "drill";
 
     /// etcd takes `host:port` for the name of a socket file in its working directory.
@@ -28,15 +28,16 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Cancellation brake) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// The restore erases the old members, so nothing in the result knows an address of the real cluster as a peer.
-    Scratch.Running restore(Path snapshot) throws IOException {
+    ScratchFolder.ChildProcess restore(Path snapshot) throws IOException {
         return scratch.start(
                 toolset.restorer(),
-                withIdentity("snapshot", "restore", snapshot.toAbsolutePath().toString()));
+                addIdentityFlags(
+                        "snapshot", "restore", snapshot.toAbsolutePath().toString()));
     }
 
     /// Lets the restore test in without a password, which the bot may not have and no program should be handed.
     /// Users and roles stay as they are, and the hash does not cover the switch.
-    void switchOffLogin() throws IOException {
+    void disableAuth() throws IOException {
         var database = scratch.folder().resolve("data/member/snap/db");
         try (var bytes = new FileByteSource(database);
                 var file = new RandomAccessFile(database.toFile(), "rw")) {
@@ -48,10 +49,10 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Cancellation brake) {
         }
     }
 
-    Scratch.Running start(long bytes) throws IOException {
+    ScratchFolder.ChildProcess start(long bytes) throws IOException {
         return scratch.start(
                 toolset.etcd(),
-                withIdentity(
+                addIdentityFlags(
                         "--listen-client-urls=" + CLIENT,
                         "--advertise-client-urls=" + CLIENT,
                         "--listen-peer-urls=" + PEER,
@@ -60,7 +61,7 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Cancellation brake) {
                         "--log-level=error"));
     }
 
-    private List<String> withIdentity(String... words) {
+    private List<String> addIdentityFlags(String... words) {
         return Stream.concat(
                         Stream.of(words),
                         Stream.of(
@@ -73,10 +74,10 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Cancellation brake) {
     }
 
     /// Waits until the member serves, and returns its revision. Empty if it ends first.
-    OptionalLong awaitRevision(Scratch.Running member) throws IOException, InterruptedException {
+    OptionalLong awaitRevision(ScratchFolder.ChildProcess member) throws IOException, InterruptedException {
         while (!member.hasEnded()) {
             brake.throwIfCanceled();
-            var status = ask("5s", "endpoint", "status");
+            var status = runEtcdctl("5s", "endpoint", "status");
             if (status.isPresent()) {
                 return OptionalLong.of(
                         status.get().at("/0/Status/header/revision").asLong());
@@ -85,14 +86,14 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Cancellation brake) {
         return OptionalLong.empty();
     }
 
-    OptionalLong keys() throws IOException, InterruptedException {
-        return ask("1h", "get", "", "--from-key", "--limit=1", "--keys-only").stream()
+    OptionalLong countKeys() throws IOException, InterruptedException {
+        return runEtcdctl("1h", "get", "", "--from-key", "--limit=1", "--keys-only").stream()
                 .mapToLong(answer -> answer.path("count").asLong())
                 .findFirst();
     }
 
     /// Empty if the revision is compacted. Leases that expire here move the newest revision, but not this hash.
-    Optional<DataHash.Hashed> hash(long revision, long newest) throws IOException, InterruptedException {
+    Optional<DataHash.Hashed> readHash(long revision, long newest) throws IOException, InterruptedException {
         // If the last compaction was at the newest revision, some releases hash that only if it is not named.
         var unnamed = revision == newest
                 ? hashKv(0).filter(hash -> hash.at("/header/revision").asLong() == revision)
@@ -105,16 +106,16 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Cancellation brake) {
     }
 
     private Optional<JsonNode> hashKv(long revision) throws IOException, InterruptedException {
-        return ask("1h", "endpoint", "hashkv", "--rev=" + revision).map(answer -> answer.at("/0/HashKV"));
+        return runEtcdctl("1h", "endpoint", "hashkv", "--rev=" + revision).map(answer -> answer.at("/0/HashKV"));
     }
 
-    private Optional<JsonNode> ask(String within, String... words) throws IOException, InterruptedException {
+    private Optional<JsonNode> runEtcdctl(String within, String... words) throws IOException, InterruptedException {
         var call = scratch.start(
                 toolset.etcdctl(),
                 Stream.concat(
                                 Stream.of("--endpoints=" + CLIENT, "--write-out=json", "--command-timeout=" + within),
                                 Stream.of(words))
                         .toList());
-        return call.succeeds(brake) ? Optional.of(JSON.readTree(call.output())) : Optional.empty();
+        return call.awaitSuccess(brake) ? Optional.of(JSON.readTree(call.readOutput())) : Optional.empty();
     }
 }

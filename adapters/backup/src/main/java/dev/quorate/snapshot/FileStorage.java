@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.port.Cancellation;
 import java.io.Closeable;
@@ -7,27 +7,27 @@ import java.io.InputStream;
 import java.util.List;
 
 /// Files of one cluster, in a folder or a bucket. The message of an IOException is a clause for people.
-public interface Shelf {
+public interface FileStorage {
 
     /// Returns the name that people see.
     String name();
 
     /// Opens a session for one piece of work. Secrets are read again each time.
-    Visit visit(Cancellation cancellation) throws IOException;
+    Session openSession(Cancellation cancellation) throws IOException;
 
     /// Where `quorate check` may write without leaving anything behind.
-    default Shelf forTrial() {
+    default FileStorage forAccessTest() {
         return this;
     }
 
     /// `version` changes when the file does.
     record Entry(String name, long bytes, String version) {}
 
-    interface Visit extends Closeable {
-        List<Entry> entries() throws IOException;
+    interface Session extends Closeable {
+        List<Entry> listEntries() throws IOException;
 
-        default List<String> names() throws IOException {
-            return entries().stream().map(Entry::name).toList();
+        default List<String> listNames() throws IOException {
+            return listEntries().stream().map(Entry::name).toList();
         }
 
         /// Throws NoSuchFileException if the file is not there.

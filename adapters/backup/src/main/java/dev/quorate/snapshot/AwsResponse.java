@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
 import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// What S3, STS or a metadata service has answered.
-final class AwsAnswer {
+final class AwsResponse {
     private static final int LONGEST_MESSAGE = 300;
     private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 429, 500, 502, 503, 504);
     private static final Set<String> TRANSIENT_CODES = Set.of(
@@ -29,12 +29,12 @@ final class AwsAnswer {
     /// A signature, or a piece of a token.
     private static final Pattern OPAQUE = Pattern.compile("[A-Za-z0-9+/=%_]{40,}");
 
-    private final HttpCalls.Request request;
+    private final AwsHttpClient.Request request;
     private final int status;
     private final HttpHeaders headers;
     private final byte[] body;
 
-    AwsAnswer(HttpCalls.Request request, int status, HttpHeaders headers, byte[] body) {
+    AwsResponse(AwsHttpClient.Request request, int status, HttpHeaders headers, byte[] body) {
         this.request = request;
         this.status = status;
         this.headers = headers;
@@ -57,7 +57,7 @@ final class AwsAnswer {
         return new String(body, StandardCharsets.UTF_8).strip();
     }
 
-    Optional<XmlElement> xml() {
+    Optional<XmlElement> parseXml() {
         try {
             return Optional.of(text()).filter(text -> text.startsWith("<")).map(XmlElement::parse);
         } catch (XmlParseException | UncheckedIOException _) {
@@ -66,46 +66,49 @@ final class AwsAnswer {
     }
 
     /// S3 may report a failure in the body of a success. An object's own bytes are never taken for one.
-    private Optional<XmlElement> error() {
+    private Optional<XmlElement> findError() {
         return status / 100 == 2 && request.headers().containsKey("Range")
                 ? Optional.empty()
-                : xml().flatMap(xml -> xml.name().equals("Error")
-                        ? Optional.of(xml)
-                        : xml.childrenWithName("Error").stream().findFirst());
+                : parseXml()
+                        .flatMap(xml -> xml.name().equals("Error")
+                                ? Optional.of(xml)
+                                : xml.childrenWithName("Error").stream().findFirst());
     }
 
     boolean isOk() {
-        return status / 100 == 2 && error().isEmpty();
+        return status / 100 == 2 && findError().isEmpty();
     }
 
     boolean isNotFound() {
-        return status == 404 && !code().equals("NoSuchBucket");
+        return status == 404 && !errorCode().equals("NoSuchBucket");
     }
 
     boolean isTransient() {
-        return TRANSIENT_STATUSES.contains(status) || TRANSIENT_CODES.contains(code());
+        return TRANSIENT_STATUSES.contains(status) || TRANSIENT_CODES.contains(errorCode());
     }
 
     /// Empty if there is none.
-    String code() {
-        return error().map(xml -> S3Calls.text(xml, "Code"))
+    String errorCode() {
+        return findError()
+                .map(xml -> S3Client.childText(xml, "Code"))
                 .filter(word -> word.matches("[A-Za-z0-9]{1,60}"))
                 .orElse("");
     }
 
-    AwsAnswer orThrow() throws IOException {
+    AwsResponse orThrow() throws IOException {
         if (!isOk()) {
-            throw refusal("");
+            throw toException("");
         }
         return this;
     }
 
     /// Quotes the error's code, and its message unless there is `advice`. Its other fields repeat the request.
-    IOException refusal(String advice) {
-        var message = OPAQUE.matcher(withoutSecrets(
-                        error().map(xml -> S3Calls.text(xml, "Message")).orElse("")))
+    IOException toException(String advice) {
+        var message = OPAQUE.matcher(withoutSecrets(findError()
+                        .map(xml -> S3Client.childText(xml, "Message"))
+                        .orElse("")))
                 .replaceAll("[hidden]");
-        var head = (request.server() + " answers HTTP " + status + " " + withoutSecrets(code())).strip();
+        var head = (request.server() + " answers HTTP " + status + " " + withoutSecrets(errorCode())).strip();
         if (!advice.isEmpty()) {
             return new IOException(head + ". " + advice);
         }

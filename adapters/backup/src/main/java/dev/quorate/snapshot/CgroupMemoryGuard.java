@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.RestoreTester;
@@ -11,7 +11,7 @@ import java.util.Set;
 
 /// Ends a restore test before the bot's cgroup runs out of memory, because Kubernetes would then kill the whole
 /// container. The page cache does not count: a restore always fills it, and the kernel takes it back.
-record CgroupMemory(List<Limit> limits) implements Cancellation {
+record CgroupMemoryGuard(List<Limit> limits) implements Cancellation {
     /// The reserve must cover what etcd allocates between two checks.
     private static final long LEAST_RESERVE = 48L << 20;
 
@@ -23,9 +23,9 @@ record CgroupMemory(List<Limit> limits) implements Cancellation {
     record Limit(long bytes, Path stat, Set<String> unreclaimable) {}
 
     /// Finds the limits of this process's cgroup and of those above it. `root` holds `proc` and `sys`.
-    static CgroupMemory below(Path root) {
+    static CgroupMemoryGuard readLimits(Path root) {
         var limits = new ArrayList<Limit>();
-        for (var line : lines(root.resolve("proc/self/cgroup"))) {
+        for (var line : readLines(root.resolve("proc/self/cgroup"))) {
             var fields = line.split(":", 3);
             var isV2 = line.startsWith("0::");
             if (fields.length == 3 && (isV2 || fields[1].equals("memory"))) {
@@ -34,7 +34,7 @@ record CgroupMemory(List<Limit> limits) implements Cancellation {
                 for (var group = Path.of(mount + fields[2]).normalize();
                         group != null && group.startsWith(mount);
                         group = group.getParent()) {
-                    for (var limit : lines(group.resolve(isV2 ? "memory.max" : "memory.limit_in_bytes"))) {
+                    for (var limit : readLines(group.resolve(isV2 ? "memory.max" : "memory.limit_in_bytes"))) {
                         // No limit is `max`, or a number of 19 digits.
                         if (limit.matches("\\d{1,18}")) {
                             limits.add(new Limit(
@@ -46,13 +46,13 @@ record CgroupMemory(List<Limit> limits) implements Cancellation {
                 }
             }
         }
-        return new CgroupMemory(List.copyOf(limits));
+        return new CgroupMemoryGuard(List.copyOf(limits));
     }
 
     @Override
     public void throwIfCanceled() throws RestoreTester.OutOfMemory {
         for (var limit : limits) {
-            var used = lines(limit.stat()).stream()
+            var used = readLines(limit.stat()).stream()
                     .map(line -> line.split(" ", 2))
                     .filter(fields -> limit.unreclaimable().contains(fields[0]))
                     .mapToLong(fields -> Long.parseLong(fields[1]))
@@ -65,7 +65,7 @@ record CgroupMemory(List<Limit> limits) implements Cancellation {
     }
 
     /// Where cgroups cannot be read, the kernel's OOM killer is the only guard.
-    private static List<String> lines(Path file) {
+    private static List<String> readLines(Path file) {
         try {
             return Files.readAllLines(file);
         } catch (IOException _) {

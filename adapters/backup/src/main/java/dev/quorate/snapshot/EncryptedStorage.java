@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Sha256;
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 
 /// Keeps each snapshot as `NAME.age`, which `age --decrypt` opens. `NAME.properties` is written after it, and
 /// describes it in plain text, so that a new bot can choose without fetching all.
-public final class EncryptedPlace implements OffSiteStorage {
+public final class EncryptedStorage implements OffSiteStorage {
     static final String ENDING = ".age";
 
     private static final String NOTE = ".properties";
@@ -39,43 +39,43 @@ public final class EncryptedPlace implements OffSiteStorage {
     private static final int LONGEST_NOTE = 4096;
     private static final int MOST_COPIES = 2000;
 
-    private final Shelf shelf;
+    private final FileStorage storage;
     private final AgeKeys keys;
     /// The storage is listed every minute, so a metadata file is read only when it has changed.
-    private final Map<Shelf.Entry, Optional<Snapshot>> notes = new ConcurrentHashMap<>();
+    private final Map<FileStorage.Entry, Optional<Snapshot>> notes = new ConcurrentHashMap<>();
 
-    public EncryptedPlace(Shelf shelf, AgeKeys keys) {
-        this.shelf = shelf;
+    public EncryptedStorage(FileStorage storage, AgeKeys keys) {
+        this.storage = storage;
         this.keys = keys;
     }
 
-    public Shelf shelf() {
-        return shelf;
+    public FileStorage storage() {
+        return storage;
     }
 
     AgeKeys keys() {
         return keys;
     }
 
-    static boolean isCopy(String name) {
+    static boolean isCopyName(String name) {
         return COPY.matcher(name).matches();
     }
 
     @Override
     public String name() {
-        return shelf.name();
+        return storage.name();
     }
 
     @Override
     public boolean canDecrypt() {
-        return keys.canOpen();
+        return keys.canDecrypt();
     }
 
     @Override
     public boolean put(Snapshot snapshot, Cancellation cancellation) throws IOException {
-        try (var visit = shelf.visit(cancellation)) {
+        try (var session = storage.openSession(cancellation)) {
             var sum = Sha256.newDigest();
-            try (var upload = visit.write(snapshot.fileName() + ENDING);
+            try (var upload = session.write(snapshot.fileName() + ENDING);
                     var file = new DigestInputStream(Files.newInputStream(Path.of(snapshot.path())), sum)) {
                 encrypt(file, upload, cancellation);
                 if (!Sha256.toHex(sum).equals(snapshot.sha256())) {
@@ -83,28 +83,28 @@ public final class EncryptedPlace implements OffSiteStorage {
                 }
                 upload.commit();
             }
-            writeNote(snapshot, visit);
+            writeMetadata(snapshot, session);
             return true;
         }
     }
 
     @Override
     public void writeMetadata(Snapshot snapshot, Cancellation cancellation) throws IOException {
-        try (var visit = shelf.visit(cancellation)) {
-            writeNote(snapshot, visit);
+        try (var session = storage.openSession(cancellation)) {
+            writeMetadata(snapshot, session);
         }
     }
 
-    private static void writeNote(Snapshot snapshot, Shelf.Visit visit) throws IOException {
+    private static void writeMetadata(Snapshot snapshot, FileStorage.Session session) throws IOException {
         var note = SnapshotMetadata.forCopy(snapshot).toBytes();
-        try (var upload = visit.write(snapshot.fileName() + NOTE)) {
+        try (var upload = session.write(snapshot.fileName() + NOTE)) {
             upload.add(note, 0, note.length);
             upload.commit();
         }
     }
 
-    private void encrypt(InputStream plain, Shelf.Upload upload, Cancellation cancellation) throws IOException {
-        var encrypting = keys.encrypting(new OutputStream() {
+    private void encrypt(InputStream plain, FileStorage.Upload upload, Cancellation cancellation) throws IOException {
+        var encrypting = keys.encryptTo(new OutputStream() {
             @Override
             public void write(int one) throws IOException {
                 upload.add(new byte[] {(byte) one}, 0, 1);
@@ -126,11 +126,11 @@ public final class EncryptedPlace implements OffSiteStorage {
 
     @Override
     public List<ListedCopy> list(Set<String> wanted, Cancellation cancellation) throws IOException {
-        try (var visit = shelf.visit(cancellation)) {
-            var entries = visit.entries().stream()
-                    .collect(Collectors.toMap(Shelf.Entry::name, entry -> entry, (_, later) -> later));
+        try (var session = storage.openSession(cancellation)) {
+            var entries = session.listEntries().stream()
+                    .collect(Collectors.toMap(FileStorage.Entry::name, entry -> entry, (_, later) -> later));
             var complete = entries.keySet().stream()
-                    .filter(EncryptedPlace::isCopy)
+                    .filter(EncryptedStorage::isCopyName)
                     .map(copy -> copy.substring(0, copy.length() - ENDING.length()))
                     .filter(name -> entries.containsKey(name + NOTE))
                     // A bucket may forbid deleting, and then grows for years. Our names end with their time.
@@ -140,13 +140,13 @@ public final class EncryptedPlace implements OffSiteStorage {
                     .limit(Math.max(MOST_COPIES, wanted.size()))
                     .toList();
             var copies = new ArrayList<ListedCopy>();
-            var current = new HashSet<Shelf.Entry>();
+            var current = new HashSet<FileStorage.Entry>();
             for (var name : complete) {
                 cancellation.throwIfCanceled();
                 var copy = Objects.requireNonNull(entries.get(name + ENDING));
                 var note = Objects.requireNonNull(entries.get(name + NOTE));
                 current.add(note);
-                described(name, note, visit)
+                readMetadata(name, note, session)
                         .ifPresent(snapshot -> copies.add(new ListedCopy(snapshot, copy.bytes(), copy.version())));
             }
             notes.keySet().retainAll(current);
@@ -154,12 +154,13 @@ public final class EncryptedPlace implements OffSiteStorage {
         }
     }
 
-    private Optional<Snapshot> described(String name, Shelf.Entry note, Shelf.Visit visit) throws IOException {
+    private Optional<Snapshot> readMetadata(String name, FileStorage.Entry note, FileStorage.Session session)
+            throws IOException {
         var known = notes.get(note);
         if (known != null) {
             return known;
         }
-        try (var text = visit.read(note.name())) {
+        try (var text = session.read(note.name())) {
             var read = SnapshotMetadata.parse(text.readNBytes(LONGEST_NOTE)).toSnapshot(name, Provenance.Maker.FETCH);
             notes.put(note, read);
             return read;
@@ -170,35 +171,35 @@ public final class EncryptedPlace implements OffSiteStorage {
 
     @Override
     public InputStream open(String fileName, Cancellation cancellation) throws IOException {
-        return DecryptedCopy.open(shelf.visit(cancellation), fileName + ENDING, keys);
+        return DecryptingStream.open(storage.openSession(cancellation), fileName + ENDING, keys);
     }
 
     /// The metadata goes first, so that half a deletion is never listed.
     @Override
     public void delete(String fileName, Cancellation cancellation) throws IOException {
-        try (var visit = shelf.visit(cancellation)) {
-            visit.delete(fileName + NOTE);
-            visit.delete(fileName + ENDING);
+        try (var session = storage.openSession(cancellation)) {
+            session.delete(fileName + NOTE);
+            session.delete(fileName + ENDING);
         }
     }
 
     /// Writes, reads and deletes a small file. Returns why the deletion failed: a bucket may forbid that on purpose.
-    public Optional<String> tryOut() throws IOException {
+    public Optional<String> testAccess() throws IOException {
         var name = ".check" + ENDING;
         var words = "Quorate tried this place.".getBytes(StandardCharsets.UTF_8);
-        try (var visit = shelf.forTrial().visit(Cancellation.NEVER)) {
-            try (var upload = visit.write(name)) {
+        try (var session = storage.forAccessTest().openSession(Cancellation.NEVER)) {
+            try (var upload = session.write(name)) {
                 encrypt(new ByteArrayInputStream(words), upload, Cancellation.NEVER);
                 upload.commit();
             }
-            try (var back = visit.read(name)) {
-                var bytes = (canDecrypt() ? keys.decrypting(back) : back).readNBytes(LONGEST_NOTE);
+            try (var back = session.read(name)) {
+                var bytes = (canDecrypt() ? keys.decryptFrom(back) : back).readNBytes(LONGEST_NOTE);
                 if (canDecrypt() ? !Arrays.equals(bytes, words) : bytes.length <= words.length) {
                     throw new IOException("it gave back something else than I wrote");
                 }
             }
             try {
-                visit.delete(name);
+                session.delete(name);
                 return Optional.empty();
             } catch (IOException e) {
                 return Optional.of(String.valueOf(e.getMessage()));

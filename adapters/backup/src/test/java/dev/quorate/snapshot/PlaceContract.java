@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,10 +21,10 @@ abstract class PlaceContract {
     @TempDir
     Path home;
 
-    abstract Shelf shelf() throws IOException;
+    abstract FileStorage shelf() throws IOException;
 
-    EncryptedPlace place() throws IOException {
-        return new EncryptedPlace(shelf(), AgeKeys.of(Files.readString(key("age.key")), List.of()));
+    EncryptedStorage place() throws IOException {
+        return new EncryptedStorage(shelf(), AgeKeys.of(Files.readString(key("age.key")), List.of()));
     }
 
     private Path key(String name) throws IOException {
@@ -48,8 +48,8 @@ abstract class PlaceContract {
         try (var back = place().open("one.db", Cancellation.NEVER)) {
             Files.copy(back, home.resolve("back.db"));
         }
-        try (var visit = shelf().visit(Cancellation.NEVER);
-                var stored = visit.read("one.db.age")) {
+        try (var session = shelf().openSession(Cancellation.NEVER);
+                var stored = session.read("one.db.age")) {
             Files.copy(stored, home.resolve("one.db.age"));
         }
         Fixtures.run(
@@ -71,16 +71,16 @@ abstract class PlaceContract {
         var recipient = Fixtures.run(
                         Fixtures.tool("age-keygen"), "-y", key("offline.key").toString())
                 .strip();
-        var blind = new EncryptedPlace(shelf(), AgeKeys.of("", List.of(recipient)));
+        var blind = new EncryptedStorage(shelf(), AgeKeys.of("", List.of(recipient)));
         assertThat(blind.put(Fixtures.random(home.resolve("one.db"), 100), Cancellation.NEVER))
                 .isTrue();
 
         assertThat(blind.canDecrypt()).isFalse();
-        assertThat(blind.tryOut()).isEmpty();
+        assertThat(blind.testAccess()).isEmpty();
         assertThatThrownBy(() -> place().open("one.db", Cancellation.NEVER))
                 .hasMessageContaining("no key in `key-file` opens");
         var rotated = AgeKeys.of(Files.readString(key("age.key")) + Files.readString(key("offline.key")), List.of());
-        try (var back = new EncryptedPlace(shelf(), rotated).open("one.db", Cancellation.NEVER)) {
+        try (var back = new EncryptedStorage(shelf(), rotated).open("one.db", Cancellation.NEVER)) {
             assertThat(back.readAllBytes()).isEqualTo(Files.readAllBytes(home.resolve("one.db")));
         }
     }
@@ -104,10 +104,10 @@ abstract class PlaceContract {
 
     @Test
     void deleting_and_trying_leave_nothing() throws Exception {
-        assertThat(place().tryOut()).isEmpty();
+        assertThat(place().testAccess()).isEmpty();
         assertThat(place().put(Fixtures.random(home.resolve("one.db"), 100), Cancellation.NEVER))
                 .isTrue();
-        assertThat(place().tryOut()).isEmpty();
+        assertThat(place().testAccess()).isEmpty();
         assertThat(names()).containsExactlyInAnyOrder("one.db.age", "one.db.properties");
 
         place().delete("one.db", Cancellation.NEVER);
@@ -117,8 +117,8 @@ abstract class PlaceContract {
     }
 
     List<String> names() throws IOException {
-        try (var visit = shelf().visit(Cancellation.NEVER)) {
-            return visit.names();
+        try (var session = shelf().openSession(Cancellation.NEVER)) {
+            return session.listNames();
         }
     }
 }

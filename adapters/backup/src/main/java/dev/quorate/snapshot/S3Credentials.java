@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -33,31 +33,31 @@ public final class S3Credentials {
     private static final String ROLES = "/latest/meta-data/iam/security-credentials/";
 
     /// The times are those of `Clock.elapsed`.
-    private record Cached(AccessKey key, Duration renewAt, Duration endsAt) {}
+    private record CachedKey(S3AccessKey key, Duration renewAt, Duration endsAt) {}
 
-    private final S3Bucket.Reader<CredentialSource> source;
-    private volatile Optional<Cached> cached = Optional.empty();
+    private final S3Bucket.IoSupplier<CredentialSource> source;
+    private volatile Optional<CachedKey> cached = Optional.empty();
 
-    public S3Credentials(S3Bucket.Reader<CredentialSource> source) {
+    public S3Credentials(S3Bucket.IoSupplier<CredentialSource> source) {
         this.source = source;
     }
 
     /// Says where the key comes from.
-    public String origin() throws IOException {
+    public String describeSource() throws IOException {
         return source.read().name();
     }
 
-    AccessKey current(HttpCalls web, Clock clock) throws IOException {
+    S3AccessKey currentKey(AwsHttpClient web, Clock clock) throws IOException {
         var known = cached;
         if (known.isPresent() && clock.elapsed().compareTo(known.get().renewAt()) < 0) {
             return known.get().key();
         }
         try {
-            var key = fetch(source.read(), web).checked(origin());
+            var key = fetchKey(source.read(), web).requireValid(describeSource());
             cached = key.expires().map(end -> {
                 var life = Duration.between(clock.now(), end);
                 var endsAt = clock.elapsed().plus(life);
-                return new Cached(key, endsAt.minus(Collections.min(List.of(EARLY, life.dividedBy(2)))), endsAt);
+                return new CachedKey(key, endsAt.minus(Collections.min(List.of(EARLY, life.dividedBy(2)))), endsAt);
             });
             return key;
         } catch (Cancellation.Preempted e) {
@@ -66,24 +66,24 @@ public final class S3Credentials {
             var again = clock.elapsed().plus(AFTER_FAILURE);
             var old = known.filter(one -> again.compareTo(one.endsAt()) < 0).orElseThrow(() -> e);
             LOG.warn("the key for S3 expires soon, and was not renewed: {}", IoErrorText.describe(e));
-            cached = Optional.of(new Cached(old.key(), again, old.endsAt()));
+            cached = Optional.of(new CachedKey(old.key(), again, old.endsAt()));
             return old.key();
         }
     }
 
     /// The server has refused the key before its time.
-    void forget() {
+    void invalidate() {
         cached = Optional.empty();
     }
 
     /// A missing token file must not pass for a missing object, so no NoSuchFileException leaves here.
-    private static AccessKey fetch(CredentialSource source, HttpCalls web) throws IOException {
+    private static S3AccessKey fetchKey(CredentialSource source, AwsHttpClient web) throws IOException {
         try {
             return switch (source) {
                 case CredentialSource.Stored stored -> stored.key().read();
                 case CredentialSource.WebIdentity identity -> assumeRole(identity, web);
-                case CredentialSource.Container container -> ofContainer(container, web);
-                case CredentialSource.InstanceRole(var service) -> ofInstance(service, web);
+                case CredentialSource.Container container -> fetchContainerKey(container, web);
+                case CredentialSource.InstanceRole(var service) -> fetchInstanceKey(service, web);
             };
         } catch (Cancellation.Preempted e) {
             throw e;
@@ -92,72 +92,73 @@ public final class S3Credentials {
         }
     }
 
-    private static AccessKey assumeRole(CredentialSource.WebIdentity identity, HttpCalls web) throws IOException {
+    private static S3AccessKey assumeRole(CredentialSource.WebIdentity identity, AwsHttpClient web) throws IOException {
         var token = Files.readString(identity.tokenFile()).strip();
-        var form = "Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleArn=" + encoded(identity.role())
-                + "&RoleSessionName=" + encoded(identity.session()) + "&WebIdentityToken=" + encoded(token);
-        var answer = web.send(() -> new HttpCalls.Request(
+        var form = "Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleArn=" + urlEncode(identity.role())
+                + "&RoleSessionName=" + urlEncode(identity.session()) + "&WebIdentityToken=" + urlEncode(token);
+        var answer = web.send(() -> new AwsHttpClient.Request(
                 "POST",
                 identity.sts(),
                 Map.of("Content-Type", "application/x-www-form-urlencoded"),
                 form.getBytes(StandardCharsets.UTF_8),
                 List.of(token)));
-        var fields = answer.orThrow().xml().stream()
+        var fields = answer.orThrow().parseXml().stream()
                 .flatMap(xml -> xml.childrenWithName("AssumeRoleWithWebIdentityResult").stream())
                 .flatMap(result -> result.childrenWithName("Credentials").stream())
                 .findFirst()
                 .orElseThrow(() -> new IOException("the answer has no key"));
-        return temporary(name -> S3Calls.text(fields, name), "SessionToken");
+        return toTemporaryKey(name -> S3Client.childText(fields, name), "SessionToken");
     }
 
-    private static String encoded(String text) {
+    private static String urlEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private static AccessKey ofContainer(CredentialSource.Container container, HttpCalls web) throws IOException {
+    private static S3AccessKey fetchContainerKey(CredentialSource.Container container, AwsHttpClient web)
+            throws IOException {
         var token = container.authorization().read();
-        try (var local = web.direct()) {
-            return ofJson(
-                    ask(local, "GET", container.url(), token.isEmpty() ? Map.of() : Map.of("Authorization", token)));
+        try (var local = web.withoutProxy()) {
+            return parseJsonKey(sendRequest(
+                    local, "GET", container.url(), token.isEmpty() ? Map.of() : Map.of("Authorization", token)));
         }
     }
 
     /// IMDSv2 only.
-    private static AccessKey ofInstance(URI service, HttpCalls web) throws IOException {
-        try (var local = web.direct()) {
-            var token = ask(
+    private static S3AccessKey fetchInstanceKey(URI service, AwsHttpClient web) throws IOException {
+        try (var local = web.withoutProxy()) {
+            var token = sendRequest(
                     local,
                     "PUT",
                     service.resolve("/latest/api/token"),
                     Map.of("X-aws-ec2-metadata-token-ttl-seconds", "300"));
             var session = Map.of("X-aws-ec2-metadata-token", token.orThrow().text());
-            var roles = ask(local, "GET", service.resolve(ROLES), session);
+            var roles = sendRequest(local, "GET", service.resolve(ROLES), session);
             if (roles.isNotFound() || !roles.orThrow().text().matches("[\\w+=,.@-]{1,128}")) {
                 throw new IOException("this instance has no IAM role. Attach an instance profile");
             }
-            return ofJson(ask(local, "GET", service.resolve(ROLES + roles.text()), session));
+            return parseJsonKey(sendRequest(local, "GET", service.resolve(ROLES + roles.text()), session));
         }
     }
 
-    private static AwsAnswer ask(HttpCalls local, String method, URI url, Map<String, String> headers)
+    private static AwsResponse sendRequest(AwsHttpClient local, String method, URI url, Map<String, String> headers)
             throws IOException {
         return local.send(
-                () -> new HttpCalls.Request(method, url, headers, new byte[0], List.copyOf(headers.values())));
+                () -> new AwsHttpClient.Request(method, url, headers, new byte[0], List.copyOf(headers.values())));
     }
 
-    private static AccessKey ofJson(AwsAnswer answer) throws IOException {
+    private static S3AccessKey parseJsonKey(AwsResponse answer) throws IOException {
         try {
             var json = new ObjectMapper().readTree(answer.orThrow().text());
-            return temporary(name -> json.path(name).asText(""), "Token");
+            return toTemporaryKey(name -> json.path(name).asText(""), "Token");
         } catch (JacksonException _) {
             // Its message quotes the answer.
             throw new IOException("the answer is not JSON");
         }
     }
 
-    private static AccessKey temporary(UnaryOperator<String> field, String token) throws IOException {
+    private static S3AccessKey toTemporaryKey(UnaryOperator<String> field, String token) throws IOException {
         try {
-            return new AccessKey(
+            return new S3AccessKey(
                     field.apply("AccessKeyId"),
                     field.apply("SecretAccessKey"),
                     field.apply(token),

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DataHash;
@@ -23,9 +23,10 @@ import java.util.regex.Pattern;
 
 /// Runs restore tests of snapshots with the etcd programs of this machine, in folders below `home`. `systemRoot`
 /// holds `proc` and `sys`.
-public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path systemRoot) implements RestoreTester {
+public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, Path systemRoot)
+        implements RestoreTester {
     private static final int BUFFER_BYTES = 256 << 10;
-    private static final int PAGES_BETWEEN_LOOKS = 1024;
+    private static final int PAGES_BETWEEN_CHECKS = 1024;
     private static final Duration AT_LEAST = Duration.ofMinutes(3);
     private static final long SLOWEST_BYTES_A_SECOND = 5 << 20;
 
@@ -37,13 +38,13 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
     /// Go ends with the same code for these as for bad data.
     private static final Pattern SHORTAGE = Pattern.compile("no space left|quota exceeded|too many open files");
 
-    public ProgramDrill(Path home, EtcdPrograms programs, Clock clock) {
+    public LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock) {
         this(home, programs, clock, Path.of("/"));
     }
 
     /// Removes the copies that a power loss has left. Call it before the first restore test.
-    public static void sweep(Path home) throws IOException {
-        Scratch.remove(home);
+    public static void deleteLeftovers(Path home) throws IOException {
+        ScratchFolder.deleteRecursively(home);
     }
 
     @Override
@@ -55,7 +56,7 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
                 sum.update(file.read(at, (int) Math.min(BUFFER_BYTES, file.size() - at)));
             }
             return Sha256.toHex(sum).equals(snapshot.sha256())
-                    ? SnapshotInspector.findDamage(new Breakable(file, cancellation))
+                    ? SnapshotInspector.findDamage(new CancelableBytes(file, cancellation))
                     : Optional.of("it does not match its checksum");
         }
     }
@@ -63,7 +64,7 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
     @Override
     public Optional<KeyCount> countKeys(Snapshot snapshot, Cancellation cancellation) throws IOException {
         try (var file = new FileByteSource(Path.of(snapshot.path()))) {
-            return KeyUsageScanner.countKeys(new Breakable(file, cancellation), snapshot.revision());
+            return KeyUsageScanner.countKeys(new CancelableBytes(file, cancellation), snapshot.revision());
         }
     }
 
@@ -74,22 +75,22 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
             if (version.isEmpty()) {
                 return new NoProgram("it does not say which etcd made it");
             }
-            var kit = programs.fitting(version.get());
-            if (kit.isEmpty()) {
-                return new NoProgram(EtcdPrograms.lacking(version.get()));
+            var toolset = programs.findToolset(version.get());
+            if (toolset.isEmpty()) {
+                return new NoProgram(EtcdPrograms.describeMissing(version.get()));
             }
             cancellation.throwIfCanceled();
-            return restore(snapshot, hashAt, kit.get(), limited(snapshot, cancellation));
+            return restore(snapshot, hashAt, toolset.get(), addLimits(snapshot, cancellation));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new Cancellation.Preempted("I am shutting down");
         }
     }
 
-    private Cancellation limited(Snapshot snapshot, Cancellation cancellation) {
+    private Cancellation addLimits(Snapshot snapshot, Cancellation cancellation) {
         var most = AT_LEAST.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
         var end = clock.elapsed().plus(most);
-        var memory = CgroupMemory.below(systemRoot);
+        var memory = CgroupMemoryGuard.readLimits(systemRoot);
         return () -> {
             memory.throwIfCanceled();
             cancellation.throwIfCanceled();
@@ -99,48 +100,49 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
         };
     }
 
-    private Result restore(Snapshot snapshot, long hashAt, EtcdPrograms.Kit kit, Cancellation cancellation)
+    private Result restore(Snapshot snapshot, long hashAt, EtcdPrograms.Toolset toolset, Cancellation cancellation)
             throws IOException, InterruptedException {
-        try (var scratch = new Scratch(home)) {
-            var etcd = new LoneEtcd(scratch, kit, cancellation);
+        try (var scratch = new ScratchFolder(home)) {
+            var etcd = new ScratchEtcd(scratch, toolset, cancellation);
             var restoring = etcd.restore(Path.of(snapshot.path()));
-            if (!restoring.succeeds(cancellation)) {
-                return failed(restoring, kit, cancellation);
+            if (!restoring.awaitSuccess(cancellation)) {
+                return explainFailure(restoring, toolset, cancellation);
             }
-            etcd.switchOffLogin();
+            etcd.disableAuth();
             var member = etcd.start(snapshot.bytes());
             var revision = etcd.awaitRevision(member);
             if (revision.isEmpty()) {
-                return failed(member, kit, cancellation);
+                return explainFailure(member, toolset, cancellation);
             }
-            var hash = hashAt > 0 ? etcd.hash(hashAt, revision.getAsLong()) : Optional.<DataHash.Hashed>empty();
-            var keys = etcd.keys();
+            var hash = hashAt > 0 ? etcd.readHash(hashAt, revision.getAsLong()) : Optional.<DataHash.Hashed>empty();
+            var keys = etcd.countKeys();
             if (member.hasEnded()) {
-                return failed(member, kit, cancellation);
+                return explainFailure(member, toolset, cancellation);
             }
             if (keys.isEmpty() && snapshot.alarms().stream().noneMatch(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)) {
                 throw new IOException("the restored etcd started, but did not answer a read");
             }
-            return new Served(kit.version(), revision.getAsLong(), keys, hash);
+            return new Served(toolset.version(), revision.getAsLong(), keys, hash);
         }
     }
 
     /// The snapshot is blamed only if nothing was short, and the same etcd starts without it.
-    private Result failed(Scratch.Running program, EtcdPrograms.Kit kit, Cancellation cancellation)
+    private Result explainFailure(
+            ScratchFolder.ChildProcess program, EtcdPrograms.Toolset toolset, Cancellation cancellation)
             throws IOException, InterruptedException {
         program.throwIfOutOfMemory();
         if (program.process().exitValue() > SIGNALED) {
             throw new IOException(
                     program.name() + " got signal " + (program.process().exitValue() - SIGNALED));
         }
-        var complaint = program.complaint();
+        var complaint = program.findErrorLine();
         var why = program.name() + " failed: "
-                + TextEscaper.truncate(TextEscaper.escapeLine(essence(complaint)), LONGEST_COMPLAINT);
+                + TextEscaper.truncate(TextEscaper.escapeLine(stripLogPrefix(complaint)), LONGEST_COMPLAINT);
         if (SHORTAGE.matcher(complaint).find()) {
             throw new IOException(why);
         }
-        try (var scratch = new Scratch(home)) {
-            var empty = new LoneEtcd(scratch, kit, cancellation);
+        try (var scratch = new ScratchFolder(home)) {
+            var empty = new ScratchEtcd(scratch, toolset, cancellation);
             if (empty.awaitRevision(empty.start(0)).isEmpty()) {
                 throw new IOException(why);
             }
@@ -149,16 +151,16 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
     }
 
     /// Drops level, time and caller from a line of etcd's log.
-    private static String essence(String line) {
+    private static String stripLogPrefix(String line) {
         return line.substring(Math.max(0, line.indexOf("\"msg\":"))).replace('`', '\'');
     }
 
-    private static final class Breakable implements ByteSource {
+    private static final class CancelableBytes implements ByteSource {
         private final ByteSource file;
         private final Cancellation cancellation;
         private long reads;
 
-        Breakable(ByteSource file, Cancellation cancellation) {
+        CancelableBytes(ByteSource file, Cancellation cancellation) {
             this.file = file;
             this.cancellation = cancellation;
         }
@@ -170,7 +172,7 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
 
         @Override
         public ByteBuffer read(long offset, int length) throws IOException {
-            if (++reads % PAGES_BETWEEN_LOOKS == 0) {
+            if (++reads % PAGES_BETWEEN_CHECKS == 0) {
                 cancellation.throwIfCanceled();
             }
             return file.read(offset, length);

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.RestoreTester;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /// A private folder and the programs that run in it. Neither outlives the bot, even if that is killed: shells wait on
 /// pipes from the bot, and the kernel closes those.
-final class Scratch implements Closeable {
+final class ScratchFolder implements Closeable {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final int KILLED = 128 + 9;
     private static final Pattern NO_MEMORY = Pattern.compile("cannot allocate memory|out of memory");
@@ -24,13 +24,13 @@ final class Scratch implements Closeable {
     private static final int MOST_SAID = 64 << 10;
 
     /// Removes the folder unless the bot says that it has. A dying program may add a last file, hence twice.
-    private static final String JANITOR = """
+    private static final String CLEANUP_SCRIPT = """
         trap '' HUP INT TERM
         read -r _ || { rm -rf -- "$1"; sleep 1; rm -rf -- "$1"; }
         """;
 
     /// Runs a program, and kills it when stdin ends. If memory runs out, the kernel takes the program and not the bot.
-    private static final String LEASH = """
+    private static final String SUPERVISOR_SCRIPT = """
         exec 3<&0
         ( { echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null; exec "$@" ) </dev/null 3<&- &
         child=$!
@@ -45,21 +45,21 @@ final class Scratch implements Closeable {
         """;
 
     private final Path folder;
-    private final Process janitor;
+    private final Process cleaner;
     private final List<Process> started = new ArrayList<>();
 
-    Scratch(Path parent) throws IOException {
+    ScratchFolder(Path parent) throws IOException {
         Files.createDirectories(parent);
         // Only its owner can enter a temporary directory.
         folder = Files.createTempDirectory(parent, "drill-").toAbsolutePath();
-        janitor = bare(List.of("/bin/sh", "-c", JANITOR, "quorate-drill", folder.toString()))
+        cleaner = isolatedProcess(List.of("/bin/sh", "-c", CLEANUP_SCRIPT, "quorate-drill", folder.toString()))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
     }
 
     /// etcd reads every flag from the environment too, so the bot's own could point it at a real cluster.
-    static ProcessBuilder bare(List<String> command) {
+    static ProcessBuilder isolatedProcess(List<String> command) {
         var builder = new ProcessBuilder(command);
         builder.environment().clear();
         builder.environment().put("PATH", "/usr/bin:/bin");
@@ -75,10 +75,10 @@ final class Scratch implements Closeable {
     }
 
     /// A program's output stays in the folder, because it may hold keys of the cluster.
-    record Running(String name, Process process, Path out, Path errors) {
+    record ChildProcess(String name, Process process, Path out, Path errors) {
 
         /// Waits until the program ends or the brake throws. Returns whether it succeeded.
-        boolean succeeds(Cancellation cancellation) throws IOException, InterruptedException {
+        boolean awaitSuccess(Cancellation cancellation) throws IOException, InterruptedException {
             do {
                 cancellation.throwIfCanceled();
             } while (!process.waitFor(POLL));
@@ -92,13 +92,13 @@ final class Scratch implements Closeable {
                 throw new RestoreTester.OutOfMemory(name + " got signal 9, so it was probably OOM-killed");
             }
             if (process.exitValue() != 0
-                    && NO_MEMORY.matcher(start(errors) + complaint()).find()) {
+                    && NO_MEMORY.matcher(readStart(errors) + findErrorLine()).find()) {
                 throw new RestoreTester.OutOfMemory(name + " ran out of memory");
             }
         }
 
         /// Go's traces can be so long that their cause is not in the end of the file.
-        private static String start(Path file) throws IOException {
+        private static String readStart(Path file) throws IOException {
             try (var in = Files.newInputStream(file)) {
                 return new String(in.readNBytes(MOST_SAID), StandardCharsets.UTF_8);
             }
@@ -109,13 +109,13 @@ final class Scratch implements Closeable {
             return process.waitFor(POLL);
         }
 
-        String output() throws IOException {
-            return end(out);
+        String readOutput() throws IOException {
+            return readEnd(out);
         }
 
         /// Returns the line that best says why it failed. A trace of Go follows the line that matters.
-        String complaint() throws IOException {
-            var lines = end(errors).lines().filter(line -> !line.isBlank()).toList();
+        String findErrorLine() throws IOException {
+            var lines = readEnd(errors).lines().filter(line -> !line.isBlank()).toList();
             return lines.stream()
                     .filter(Pattern.compile("^(panic|fatal error|Error): |\"level\":\"(fatal|panic)\"")
                             .asPredicate())
@@ -124,7 +124,7 @@ final class Scratch implements Closeable {
                     .orElse("exit code " + process.exitValue());
         }
 
-        private static String end(Path file) throws IOException {
+        private static String readEnd(Path file) throws IOException {
             try (var in = Files.newInputStream(file)) {
                 in.skipNBytes(Math.max(0, Files.size(file) - MOST_SAID));
                 return new String(in.readNBytes(MOST_SAID), StandardCharsets.UTF_8);
@@ -132,46 +132,46 @@ final class Scratch implements Closeable {
         }
     }
 
-    Running start(Path program, List<String> arguments) throws IOException {
+    ChildProcess start(Path program, List<String> arguments) throws IOException {
         var name = String.valueOf(program.getFileName());
         var out = folder.resolve(name + ".out");
         var errors = folder.resolve(name + ".errors");
-        var command = new ArrayList<>(List.of("/bin/sh", "-c", LEASH, "quorate-drill", program.toString()));
+        var command = new ArrayList<>(List.of("/bin/sh", "-c", SUPERVISOR_SCRIPT, "quorate-drill", program.toString()));
         command.addAll(arguments);
-        var process = bare(command)
+        var process = isolatedProcess(command)
                 .directory(folder.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(errors.toFile())
                 .start();
         started.removeIf(old -> !old.isAlive());
         started.add(process);
-        return new Running(name, process, out, errors);
+        return new ChildProcess(name, process, out, errors);
     }
 
     /// If this fails or is interrupted, the janitor does the rest.
     @Override
     public void close() throws IOException {
-        try (var word = janitor.getOutputStream()) {
+        try (var word = cleaner.getOutputStream()) {
             for (var process : started) {
                 process.getOutputStream().close();
             }
             for (var process : started) {
                 process.waitFor(TO_END);
             }
-            remove(folder);
+            deleteRecursively(folder);
             word.write('\n');
             word.flush();
-            janitor.waitFor(TO_END);
+            cleaner.waitFor(TO_END);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
     /// Follows no links. Whatever somebody else removes meanwhile is no failure.
-    static void remove(Path path) throws IOException {
+    static void deleteRecursively(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             for (var name : Objects.requireNonNullElse(path.toFile().list(), new String[0])) {
-                remove(path.resolve(name));
+                deleteRecursively(path.resolve(name));
             }
         }
         Files.deleteIfExists(path);

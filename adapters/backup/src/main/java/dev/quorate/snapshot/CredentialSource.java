@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -10,7 +10,7 @@ public sealed interface CredentialSource {
     String name();
 
     /// Files or variables. They are read for each request, so another program may rotate them.
-    record Stored(String name, S3Bucket.Reader<AccessKey> key) implements CredentialSource {}
+    record Stored(String name, S3Bucket.IoSupplier<S3AccessKey> key) implements CredentialSource {}
 
     record WebIdentity(URI sts, String role, String session, Path tokenFile) implements CredentialSource {
         @Override
@@ -20,7 +20,7 @@ public sealed interface CredentialSource {
     }
 
     /// ECS, and EKS Pod Identity. `authorization` may be empty.
-    record Container(URI url, S3Bucket.Reader<String> authorization) implements CredentialSource {
+    record Container(URI url, S3Bucket.IoSupplier<String> authorization) implements CredentialSource {
         @Override
         public String name() {
             return "the container's role";

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import com.github.davidmoten.aws.lw.client.Client;
 import com.github.davidmoten.aws.lw.client.Credentials;
@@ -20,73 +20,74 @@ import java.util.Set;
 
 /// Requests to one bucket. The library only signs them, because its own client knows no deadline for writing, and not
 /// the bot's proxy and authorities.
-final class S3Calls implements AutoCloseable {
+final class S3Client implements AutoCloseable {
     private static final int BEYOND_THE_END = 416;
     private static final Set<String> STALE_KEY =
             Set.of("ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId");
 
     private final S3Bucket bucket;
-    private final HttpCalls http;
+    private final AwsHttpClient http;
 
-    S3Calls(S3Bucket bucket, Cancellation cancellation) throws IOException {
+    S3Client(S3Bucket bucket, Cancellation cancellation) throws IOException {
         this.bucket = bucket;
-        http = new HttpCalls(bucket.network().read(), bucket.clock(), cancellation);
+        http = new AwsHttpClient(bucket.network().read(), bucket.clock(), cancellation);
     }
 
     /// Returns the text of a child; empty if there is none.
-    static String text(XmlElement parent, String child) {
+    static String childText(XmlElement parent, String child) {
         return parent.childrenWithName(child).stream()
                 .map(XmlElement::content)
                 .findFirst()
                 .orElse("");
     }
 
-    AwsAnswer send(HttpMethod method, String key, Map<String, String> query, byte[] body) throws IOException {
+    AwsResponse send(HttpMethod method, String key, Map<String, String> query, byte[] body) throws IOException {
         // A bucket with Object Lock takes no data without this header.
         var headers = method == HttpMethod.PUT ? Map.of("Content-MD5", md5(body)) : Map.<String, String>of();
-        var answer = answer(() -> signed(method, key, query, headers, body), new byte[0]);
+        var answer = sendRenewingKey(() -> signRequest(method, key, query, headers, body), new byte[0]);
         if (!answer.isOk() && !(method == HttpMethod.DELETE && answer.isNotFound())) {
-            throw refusal(answer);
+            throw toException(answer);
         }
         return answer;
     }
 
-    XmlElement xml(HttpMethod method, String key, Map<String, String> query, byte[] body) throws IOException {
+    XmlElement sendForXml(HttpMethod method, String key, Map<String, String> query, byte[] body) throws IOException {
         // A proxy's login page must pass neither for an empty bucket nor for a finished upload.
         return send(method, key, query, body)
-                .xml()
+                .parseXml()
                 .filter(xml -> !xml.name().equalsIgnoreCase("html"))
                 .orElseThrow(() -> new IOException(bucket.server() + " does not answer as S3 does. Check `url`"));
     }
 
     /// Returns fewer bytes at the end of the object. May overwrite and return `spare`.
-    byte[] range(String key, long from, int length, byte[] spare) throws IOException {
+    byte[] readRange(String key, long from, int length, byte[] spare) throws IOException {
         var range = Map.of("Range", "bytes=" + from + "-" + (from + length - 1));
-        var answer = answer(() -> signed(HttpMethod.GET, key, Map.of(), range, new byte[0]), spare);
+        var answer = sendRenewingKey(() -> signRequest(HttpMethod.GET, key, Map.of(), range, new byte[0]), spare);
         if (answer.status() == BEYOND_THE_END) {
             return new byte[0];
         }
         if (!answer.isOk()) {
-            throw answer.isNotFound() ? new NoSuchFileException(key) : refusal(answer);
+            throw answer.isNotFound() ? new NoSuchFileException(key) : toException(answer);
         }
         return answer.body();
     }
 
     /// Repeating is safe: at worst it leaves an empty upload, which the next one removes.
-    private AwsAnswer answer(S3Bucket.Reader<HttpCalls.Request> request, byte[] spare) throws IOException {
+    private AwsResponse sendRenewingKey(S3Bucket.IoSupplier<AwsHttpClient.Request> request, byte[] spare)
+            throws IOException {
         var answer = http.send(request, spare);
-        if (!STALE_KEY.contains(answer.code())) {
+        if (!STALE_KEY.contains(answer.errorCode())) {
             return answer;
         }
-        bucket.credentials().forget();
+        bucket.credentials().invalidate();
         return http.send(request, spare);
     }
 
-    private HttpCalls.Request signed(
+    private AwsHttpClient.Request signRequest(
             HttpMethod method, String object, Map<String, String> query, Map<String, String> headers, byte[] body)
             throws IOException {
-        var key = bucket.credentials().current(http, bucket.clock());
-        var signed = new ArrayList<HttpCalls.Request>();
+        var key = bucket.credentials().currentKey(http, bucket.clock());
+        var signed = new ArrayList<AwsHttpClient.Request>();
         var signer = Client.s3()
                 .region(bucket.region())
                 .credentials(
@@ -95,7 +96,7 @@ final class S3Calls implements AutoCloseable {
                                 : Credentials.of(key.id(), key.secret(), key.token()))
                 .baseUrlFactory((_, _) -> bucket.server() + "/")
                 .httpClient((url, verb, all, _, _, _) -> {
-                    signed.add(new HttpCalls.Request(
+                    signed.add(new AwsHttpClient.Request(
                             verb, URI.create(url.toString()), all, body, List.of(key.token(), key.secret())));
                     return new ResponseInputStream(() -> {}, 200, Map.of(), InputStream.nullInputStream());
                 })
@@ -117,16 +118,16 @@ final class S3Calls implements AutoCloseable {
         }
     }
 
-    private IOException refusal(AwsAnswer answer) throws IOException {
-        return answer.refusal(
-                switch (answer.code()) {
+    private IOException toException(AwsResponse answer) throws IOException {
+        return answer.toException(
+                switch (answer.errorCode()) {
                     case "SignatureDoesNotMatch" ->
-                        "Check the secret from " + bucket.credentials().origin();
+                        "Check the secret from " + bucket.credentials().describeSource();
                     case "InvalidAccessKeyId" ->
-                        "Check the key id from " + bucket.credentials().origin()
+                        "Check the key id from " + bucket.credentials().describeSource()
                                 + ". A temporary key also needs its session token";
                     case "ExpiredToken" ->
-                        "Renew the credentials from " + bucket.credentials().origin();
+                        "Renew the credentials from " + bucket.credentials().describeSource();
                     case "AuthorizationHeaderMalformed", "PermanentRedirect" ->
                         "Check that `url` and `region` (now " + bucket.region() + ") name the bucket's region";
                     case "NoSuchBucket" -> "Create the bucket " + bucket.name() + ", or correct `url`";

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Disk;
@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// A folder, usually on another disk. `root` is never created: if it is missing, that disk may not be mounted.
-public record FolderShelf(Path root, String cluster) implements Shelf {
+public record FolderFileStorage(Path root, String cluster) implements FileStorage {
     private static final String PART = ".part";
-    private static final long BETWEEN_LOOKS = 8L << 20;
+    private static final long SPACE_CHECK_BYTES = 8L << 20;
 
     @Override
     public String name() {
@@ -33,18 +33,18 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
 
     /// `check` often runs as root, and a folder that root made would lock the bot out.
     @Override
-    public Shelf forTrial() {
-        return Files.isDirectory(folder()) ? this : new FolderShelf(root, "");
+    public FileStorage forAccessTest() {
+        return Files.isDirectory(folder()) ? this : new FolderFileStorage(root, "");
     }
 
     @Override
-    public Visit visit(Cancellation cancellation) throws IOException {
+    public Session openSession(Cancellation cancellation) throws IOException {
         if (!Files.isDirectory(root)) {
             throw new IOException("there is no folder " + root + ". Mount or create it");
         }
-        return new Visit() {
+        return new Session() {
             @Override
-            public List<Entry> entries() throws IOException {
+            public List<Entry> listEntries() throws IOException {
                 if (Files.notExists(folder())) {
                     return List.of();
                 }
@@ -52,7 +52,7 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
                     var entries = new ArrayList<Entry>();
                     for (var file : files) {
                         cancellation.throwIfCanceled();
-                        entry(file).ifPresent(entries::add);
+                        readEntry(file).ifPresent(entries::add);
                     }
                     return entries;
                 } catch (DirectoryIteratorException e) {
@@ -74,12 +74,14 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
                 }
                 Files.createDirectories(folder());
                 // What a crash left may be of a snapshot that is never copied again.
-                for (var left : names()) {
-                    if (left.endsWith(EncryptedPlace.ENDING + PART) && !name.startsWith(".") && !left.startsWith(".")) {
+                for (var left : listNames()) {
+                    if (left.endsWith(EncryptedStorage.ENDING + PART)
+                            && !name.startsWith(".")
+                            && !left.startsWith(".")) {
                         delete(left);
                     }
                 }
-                return new Writing(folder().resolve(name));
+                return new FileUpload(folder().resolve(name));
             }
 
             @Override
@@ -89,7 +91,7 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
         };
     }
 
-    private static Optional<Entry> entry(Path file) throws IOException {
+    private static Optional<Entry> readEntry(Path file) throws IOException {
         try {
             var is = Files.readAttributes(file, BasicFileAttributes.class);
             return Optional.of(new Entry(
@@ -101,24 +103,24 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
         }
     }
 
-    private final class Writing implements Upload {
-        private final Path whole;
+    private final class FileUpload implements Upload {
+        private final Path target;
         private final Path part;
         private final FileChannel file;
-        private long lookAt;
+        private long nextCheck;
 
-        Writing(Path whole) throws IOException {
-            this.whole = whole;
-            part = whole.resolveSibling(whole.getFileName() + PART);
+        FileUpload(Path target) throws IOException {
+            this.target = target;
+            part = target.resolveSibling(target.getFileName() + PART);
             Files.deleteIfExists(part);
             file = FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         }
 
         @Override
         public void add(byte[] bytes, int offset, int length) throws IOException {
-            if (file.position() >= lookAt) {
-                lookAt = file.position() + BETWEEN_LOOKS;
-                needRoom();
+            if (file.position() >= nextCheck) {
+                nextCheck = file.position() + SPACE_CHECK_BYTES;
+                requireSpace();
                 // Otherwise the last sync would have gigabytes to write, and pass for a hang.
                 file.force(false);
             }
@@ -129,10 +131,10 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
         }
 
         /// The folder may be on the disk of the bot's record after all. Some network file systems report no size.
-        private void needRoom() throws IOException {
+        private void requireSpace() throws IOException {
             var disk = folder().toFile();
             var space = new Disk.Space(name(), disk.getUsableSpace(), disk.getTotalSpace());
-            if (space.totalBytes() > 0 && space.freeBytes() - BETWEEN_LOOKS < space.neededBytes()) {
+            if (space.totalBytes() > 0 && space.freeBytes() - SPACE_CHECK_BYTES < space.neededBytes()) {
                 throw new IOException(
                         "only " + space.describeFree() + ", and I leave " + space.describeNeeded() + " free");
             }
@@ -141,7 +143,7 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
         @Override
         public void commit() throws IOException {
             file.force(true);
-            Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
             try (var parent = FileChannel.open(folder(), StandardOpenOption.READ)) {
                 parent.force(true);
             }

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Drills with a real etcd.
 @Tag("slow")
-final class ProgramDrillTest {
+final class LocalRestoreTesterTest {
     @TempDir
     static Path shared;
 
@@ -96,11 +96,12 @@ final class ProgramDrillTest {
         assertThat(etcd.ctl("alarm", "list")).contains(alarm);
     }
 
-    private static ProgramDrill drill(Path home, List<Path> programs) {
-        return new ProgramDrill(home.resolve("drills"), new EtcdPrograms(programs), new SettableClock(Fixtures.NOON));
+    private static LocalRestoreTester drill(Path home, List<Path> programs) {
+        return new LocalRestoreTester(
+                home.resolve("drills"), new EtcdPrograms(programs), new SettableClock(Fixtures.NOON));
     }
 
-    private ProgramDrill drill() {
+    private LocalRestoreTester drill() {
         return drill(home, OneEtcd.programs());
     }
 
@@ -134,7 +135,7 @@ final class ProgramDrillTest {
     @Test
     void a_lease_that_expires_in_the_drill_moves_the_revision_and_not_the_hash() throws Exception {
         try (var source = new OneEtcd(home.resolve("etcd"));
-                var scratch = new Scratch(home)) {
+                var scratch = new ScratchFolder(home)) {
             source.ctl(
                     "put",
                     "brief",
@@ -146,13 +147,13 @@ final class ProgramDrillTest {
             source.ctl("snapshot", "save", home.resolve("brief.db").toString());
             // The lease's TTL is field 2, and 600 is 0xd8 0x04. One second is 0x81 0x00.
             var brief = altered(home.resolve("brief.db"), "\u0010\u00d8\u0004", "\u0010\u0081\u0000");
-            var etcd = new LoneEtcd(scratch, kit(), Cancellation.NEVER);
-            assertThat(etcd.restore(Path.of(brief.path())).succeeds(Cancellation.NEVER))
+            var etcd = new ScratchEtcd(scratch, kit(), Cancellation.NEVER);
+            assertThat(etcd.restore(Path.of(brief.path())).awaitSuccess(Cancellation.NEVER))
                     .isTrue();
             var member = etcd.start(0);
             Await.until("the lease expires", () -> etcd.awaitRevision(member).orElseThrow() != 2);
 
-            assertThat(etcd.hash(2, 2).map(DataHash.Hashed::hash))
+            assertThat(etcd.readHash(2, 2).map(DataHash.Hashed::hash))
                     .contains(hash.path("hash").asLong());
             assertThat(sockets(member.process().toHandle()))
                     .as("its sockets on any network")
@@ -160,10 +161,10 @@ final class ProgramDrillTest {
         }
     }
 
-    private static EtcdPrograms.Kit kit() throws Exception {
+    private static EtcdPrograms.Toolset kit() throws Exception {
         try (var file = new FileByteSource(Path.of(saved.path()))) {
             return new EtcdPrograms(OneEtcd.programs())
-                    .fitting(SnapshotInspector.readVersion(file).orElseThrow())
+                    .findToolset(SnapshotInspector.readVersion(file).orElseThrow())
                     .orElseThrow();
         }
     }
@@ -173,7 +174,7 @@ final class ProgramDrillTest {
         var inodes = new HashSet<String>();
         for (var process : leash.descendants().toList()) {
             try (var open = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {
-                open.map(ProgramDrillTest::target)
+                open.map(LocalRestoreTesterTest::target)
                         .filter(target -> target.startsWith("socket:["))
                         .forEach(target -> inodes.add(target.substring(8, target.length() - 1)));
             }
@@ -269,7 +270,7 @@ final class ProgramDrillTest {
         var group = Files.createDirectories(home.resolve("sys/fs/cgroup/" + folder));
         Files.writeString(group.resolve(limit), "805306368\n");
         var stat = Files.writeString(group.resolve("memory.stat"), heap + " 200000000\n" + cache + " 605000000\n");
-        var drill = new ProgramDrill(
+        var drill = new LocalRestoreTester(
                 home.resolve("drills"), new EtcdPrograms(OneEtcd.programs()), new SettableClock(Fixtures.NOON), home);
         assertThat(drill.restore(saved, 4, Cancellation.NEVER)).isInstanceOf(RestoreTester.Served.class);
 

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Against SeaweedFS on loopback, which checks every signature.
 @Tag("long")
 @Tag("adapters")
-final class BucketShelfTest extends PlaceContract {
+final class S3FileStorageTest extends PlaceContract {
     @TempDir
     static Path data;
 
@@ -44,7 +44,7 @@ final class BucketShelfTest extends PlaceContract {
     }
 
     private static boolean takesAFile() {
-        try (var s3 = new S3Calls(bucket("backups", "secret-of-the-test"), Cancellation.NEVER)) {
+        try (var s3 = new S3Client(bucket("backups", "secret-of-the-test"), Cancellation.NEVER)) {
             return s3.send(HttpMethod.PUT, "ready", Map.of(), new byte[1]).isOk();
         } catch (IOException _) {
             return false;
@@ -63,7 +63,7 @@ final class BucketShelfTest extends PlaceContract {
                 "etcd/",
                 "us-east-1",
                 new S3Credentials(
-                        () -> new CredentialSource.Stored("the test", () -> new AccessKey("test", secret, ""))),
+                        () -> new CredentialSource.Stored("the test", () -> new S3AccessKey("test", secret, ""))),
                 Network::ofJava,
                 new SettableClock(Fixtures.NOON));
     }
@@ -73,44 +73,44 @@ final class BucketShelfTest extends PlaceContract {
     }
 
     @Override
-    Shelf shelf() {
-        return new BucketShelf(bucket("backups", "secret-of-the-test"), cluster());
+    FileStorage shelf() {
+        return new S3FileStorage(bucket("backups", "secret-of-the-test"), cluster());
     }
 
     @Test
     void a_wrong_key_is_named_by_its_code() throws Exception {
-        var wrong = new EncryptedPlace(new BucketShelf(bucket("backups", "another"), "prod"), place().keys());
+        var wrong = new EncryptedStorage(new S3FileStorage(bucket("backups", "another"), "prod"), place().keys());
 
-        assertThatThrownBy(wrong::tryOut)
+        assertThatThrownBy(wrong::testAccess)
                 .hasMessage(address + " answers HTTP 403 SignatureDoesNotMatch. Check the secret from the test");
     }
 
     @Test
     void a_file_that_ends_with_a_part_is_read_to_its_end() throws Exception {
-        try (var visit = shelf().visit(Cancellation.NEVER)) {
-            try (var upload = visit.write("even")) {
-                upload.add(new byte[BucketShelf.PART_BYTES], 0, BucketShelf.PART_BYTES);
+        try (var session = shelf().openSession(Cancellation.NEVER)) {
+            try (var upload = session.write("even")) {
+                upload.add(new byte[S3FileStorage.PART_BYTES], 0, S3FileStorage.PART_BYTES);
                 upload.commit();
             }
-            try (var back = visit.read("even")) {
-                assertThat(back.transferTo(OutputStream.nullOutputStream())).isEqualTo(BucketShelf.PART_BYTES);
+            try (var back = session.read("even")) {
+                assertThat(back.transferTo(OutputStream.nullOutputStream())).isEqualTo(S3FileStorage.PART_BYTES);
             }
         }
     }
 
     @Test
     void the_next_upload_removes_the_parts_of_a_bot_that_was_killed() throws Exception {
-        try (var s3 = new S3Calls(bucket("backups", "secret-of-the-test"), Cancellation.NEVER)) {
+        try (var s3 = new S3Client(bucket("backups", "secret-of-the-test"), Cancellation.NEVER)) {
             var prefix = "etcd/" + cluster() + "/";
             s3.send(HttpMethod.POST, prefix + "old.db.age", Map.of("uploads", ""), new byte[0]);
             var open = Map.of("uploads", "", "prefix", prefix);
-            assertThat(s3.xml(HttpMethod.GET, "", open, new byte[0]).childrenWithName("Upload"))
+            assertThat(s3.sendForXml(HttpMethod.GET, "", open, new byte[0]).childrenWithName("Upload"))
                     .hasSize(1);
 
             assertThat(place().put(Fixtures.random(home.resolve("new.db"), 9 << 20), Cancellation.NEVER))
                     .isTrue();
 
-            assertThat(s3.xml(HttpMethod.GET, "", open, new byte[0]).childrenWithName("Upload"))
+            assertThat(s3.sendForXml(HttpMethod.GET, "", open, new byte[0]).childrenWithName("Upload"))
                     .isEmpty();
         }
     }

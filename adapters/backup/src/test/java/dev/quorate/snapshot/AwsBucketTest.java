@@ -1,11 +1,11 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.backup.FakeAws.Reply;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.snapshot.FakeAws.Reply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -72,34 +72,34 @@ final class AwsBucketTest {
                         "AWS_SESSION_TOKEN",
                         "hush-ASIA1");
         };
-        return new S3Credentials(
-                () -> new AwsEnvironment(variables).source(AwsEnvironment.Choice.ENVIRONMENT, "eu-west-1"));
+        return new S3Credentials(() ->
+                new AwsEnvironment(variables).credentialSource(AwsEnvironment.CredentialKind.ENVIRONMENT, "eu-west-1"));
     }
 
-    private Shelf shelf(String kind) {
-        return new BucketShelf(
+    private FileStorage shelf(String kind) {
+        return new S3FileStorage(
                 new S3Bucket(aws.url(), "backups", "", "eu-west-1", credentials(kind), Network::ofJava, aws.clock),
                 "prod");
     }
 
-    private static void list(Shelf shelf) throws IOException {
-        try (var visit = shelf.visit(Cancellation.NEVER)) {
-            assertThat(visit.entries()).isEmpty();
+    private static void list(FileStorage fileStorage) throws IOException {
+        try (var session = fileStorage.openSession(Cancellation.NEVER)) {
+            assertThat(session.listEntries()).isEmpty();
         }
     }
 
-    private static void addPart(Shelf.Upload upload) throws IOException {
-        upload.add(new byte[BucketShelf.PART_BYTES + 1], 0, BucketShelf.PART_BYTES + 1);
+    private static void addPart(FileStorage.Upload upload) throws IOException {
+        upload.add(new byte[S3FileStorage.PART_BYTES + 1], 0, S3FileStorage.PART_BYTES + 1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"web", "container", "instance"})
     void a_key_is_kept_between_visits_and_renewed_during_an_upload_to_a_locked_bucket(String kind) throws IOException {
-        var shelf = shelf(kind);
-        list(shelf);
-        try (var visit = shelf.visit(Cancellation.NEVER);
-                var upload = visit.write("large");
-                var small = visit.write("small")) {
+        var fileStorage = shelf(kind);
+        list(fileStorage);
+        try (var session = fileStorage.openSession(Cancellation.NEVER);
+                var upload = session.write("large");
+                var small = session.write("small")) {
             addPart(upload);
             assertThat(aws.keys).hasSize(1);
             aws.identity = "hush+second";
@@ -115,29 +115,29 @@ final class AwsBucketTest {
 
     @Test
     void a_failed_renewal_matters_only_when_the_key_ends() throws IOException {
-        var shelf = shelf("web");
-        list(shelf);
+        var fileStorage = shelf("web");
+        list(fileStorage);
         aws.identity = "another";
         aws.clock.advance(Duration.ofMinutes(56));
-        list(shelf);
+        list(fileStorage);
         aws.clock.advance(Duration.ofMinutes(4));
-        assertThatThrownBy(() -> list(shelf))
+        assertThatThrownBy(() -> list(fileStorage))
                 .hasMessageContaining("InvalidIdentityToken")
                 .hasMessageNotContaining("hush");
     }
 
     @Test
     void a_key_that_ends_early_is_replaced() throws IOException {
-        var shelf = shelf("instance");
-        list(shelf);
+        var fileStorage = shelf("instance");
+        list(fileStorage);
         aws.keys.put("ASIA1", Instant.EPOCH);
-        list(shelf);
+        list(fileStorage);
         assertThat(aws.keys).hasSize(2);
     }
 
     @Test
     void a_rotated_credentials_file_is_read_again() throws IOException {
-        var shelf = shelf("file");
+        var fileStorage = shelf("file");
         for (var round = 0; round < 2; round++) {
             Files.writeString(home.resolve("token"), aws.issue("""
                 \uFEFF[bot]
@@ -147,7 +147,7 @@ final class AwsBucketTest {
                 [default]
                 aws_access_key_id = other
                 """).body());
-            list(shelf);
+            list(fileStorage);
             aws.clock.advance(Duration.ofHours(2));
         }
         assertThat(aws.refusals).isEmpty();
@@ -157,7 +157,7 @@ final class AwsBucketTest {
     @Test
     void forgotten_keys_choose_no_metadata_service() {
         var environment = new AwsEnvironment(Map.of("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI", "/v2"));
-        assertThatThrownBy(() -> environment.source(AwsEnvironment.Choice.ENVIRONMENT, "eu-west-1"))
+        assertThatThrownBy(() -> environment.credentialSource(AwsEnvironment.CredentialKind.ENVIRONMENT, "eu-west-1"))
                 .hasMessageStartingWith("I have no credentials");
     }
 
@@ -165,11 +165,11 @@ final class AwsBucketTest {
     @ValueSource(strings = {"container", "instance"})
     void a_metadata_service_is_not_asked_through_the_proxy(String kind) throws IOException {
         try (var proxy = new FakeAws();
-                var web = new HttpCalls(
+                var web = new AwsHttpClient(
                         Network.of(Map.of("HTTP_PROXY", proxy.url().toString()), Optional.empty()),
                         aws.clock,
                         Cancellation.NEVER)) {
-            assertThat(credentials(kind).current(web, aws.clock).id()).isEqualTo("ASIA1");
+            assertThat(credentials(kind).currentKey(web, aws.clock).id()).isEqualTo("ASIA1");
             assertThat(proxy.calls).isEmpty();
         }
     }
@@ -200,8 +200,8 @@ final class AwsBucketTest {
     @Test
     void an_error_inside_a_success_is_retried_and_the_brake_is_checked_meanwhile() throws IOException {
         var checks = new ArrayList<Instant>();
-        try (var visit = shelf("session").visit(() -> checks.add(aws.clock.now()));
-                var upload = visit.write("large")) {
+        try (var session = shelf("session").openSession(() -> checks.add(aws.clock.now()));
+                var upload = session.write("large")) {
             addPart(upload);
             aws.next.add(new Reply(200, ""));
             aws.next.addAll(Collections.nCopies(5, Reply.error(200, "InternalError", "")));
@@ -223,8 +223,8 @@ final class AwsBucketTest {
     @Test
     void a_body_that_stalls_is_given_up() throws IOException {
         aws.next.add(FakeAws.STALL);
-        try (var visit = shelf("session").visit(() -> aws.clock.advance(Duration.ofSeconds(11)))) {
-            assertThatThrownBy(visit::entries).hasMessageEndingWith("did not answer for 30 s");
+        try (var session = shelf("session").openSession(() -> aws.clock.advance(Duration.ofSeconds(11)))) {
+            assertThatThrownBy(session::listEntries).hasMessageEndingWith("did not answer for 30 s");
         }
     }
 
@@ -233,10 +233,10 @@ final class AwsBucketTest {
         Files.delete(home.resolve("token"));
         aws.next.add(Reply.error(404, "NoSuchKey", ""));
         aws.next.add(Reply.error(404, "NoSuchBucket", ""));
-        try (var visit = shelf("session").visit(Cancellation.NEVER);
-                var keyless = shelf("web").visit(Cancellation.NEVER)) {
-            assertThatThrownBy(() -> visit.read("one")).isInstanceOf(NoSuchFileException.class);
-            assertThatThrownBy(() -> visit.read("one")).isExactlyInstanceOf(IOException.class);
+        try (var session = shelf("session").openSession(Cancellation.NEVER);
+                var keyless = shelf("web").openSession(Cancellation.NEVER)) {
+            assertThatThrownBy(() -> session.read("one")).isInstanceOf(NoSuchFileException.class);
+            assertThatThrownBy(() -> session.read("one")).isExactlyInstanceOf(IOException.class);
             assertThatThrownBy(() -> keyless.read("one")).isExactlyInstanceOf(IOException.class);
         }
     }

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import java.io.IOException;
 import java.net.URI;
@@ -29,13 +29,13 @@ public final class AwsEnvironment {
             Set.of("localhost", "127.0.0.1", "[::1]", EC2, EC2_IPV6, ECS, "169.254.170.23", "[fd00:ec2::23]");
 
     /// The values of `credentials` in the configuration.
-    public enum Choice {
+    public enum CredentialKind {
         ENVIRONMENT,
         WEB_IDENTITY,
         CONTAINER,
         INSTANCE_ROLE;
 
-        public String word() {
+        public String configValue() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
@@ -47,66 +47,67 @@ public final class AwsEnvironment {
     }
 
     public Optional<String> region() {
-        return find("AWS_REGION").or(() -> find("AWS_DEFAULT_REGION"));
+        return findVariable("AWS_REGION").or(() -> findVariable("AWS_DEFAULT_REGION"));
     }
 
     public Optional<Path> caBundle() {
-        return find("AWS_CA_BUNDLE").map(Path::of);
+        return findVariable("AWS_CA_BUNDLE").map(Path::of);
     }
 
     /// The values that must appear in no message.
     public List<String> secrets() {
         return Stream.of("AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "AWS_CONTAINER_AUTHORIZATION_TOKEN")
-                .flatMap(name -> find(name).stream())
+                .flatMap(name -> findVariable(name).stream())
                 .toList();
     }
 
     /// `service` is `s3` or `sts`.
     public URI endpoint(String service, String region) throws IOException {
         for (var name : List.of("AWS_ENDPOINT_URL_" + service.toUpperCase(Locale.ROOT), "AWS_ENDPOINT_URL")) {
-            if (has(name)) {
-                return url(name, need(name));
+            if (hasVariable(name)) {
+                return parseSafeUrl(name, requireVariable(name));
             }
         }
         if (!region.matches("[a-z0-9-]+")) {
             throw new IOException("the region is not one of AWS, such as eu-central-1");
         }
-        return url(
+        return parseSafeUrl(
                 "the region",
                 "https://" + service + "." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : ""));
     }
 
     /// `region` is the bucket's.
-    public CredentialSource source(Choice choice, String region) throws IOException {
-        return switch (choice) {
-            case ENVIRONMENT -> firstNamed(region);
-            case WEB_IDENTITY -> webIdentity(region);
-            case CONTAINER -> container();
-            case INSTANCE_ROLE -> instanceRole();
+    public CredentialSource credentialSource(CredentialKind credentialKind, String region) throws IOException {
+        return switch (credentialKind) {
+            case ENVIRONMENT -> findFirstSource(region);
+            case WEB_IDENTITY -> webIdentitySource(region);
+            case CONTAINER -> containerSource();
+            case INSTANCE_ROLE -> instanceRoleSource();
         };
     }
 
-    private CredentialSource firstNamed(String region) throws IOException {
-        if (has("AWS_ACCESS_KEY_ID") || has("AWS_SECRET_ACCESS_KEY")) {
-            var key = new AccessKey(
-                    need("AWS_ACCESS_KEY_ID"),
-                    need("AWS_SECRET_ACCESS_KEY"),
-                    find("AWS_SESSION_TOKEN").orElse(""));
+    private CredentialSource findFirstSource(String region) throws IOException {
+        if (hasVariable("AWS_ACCESS_KEY_ID") || hasVariable("AWS_SECRET_ACCESS_KEY")) {
+            var key = new S3AccessKey(
+                    requireVariable("AWS_ACCESS_KEY_ID"),
+                    requireVariable("AWS_SECRET_ACCESS_KEY"),
+                    findVariable("AWS_SESSION_TOKEN").orElse(""));
             return new CredentialSource.Stored("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", () -> key);
         }
-        if (has(WEB_TOKEN)) {
-            return webIdentity(region);
+        if (hasVariable(WEB_TOKEN)) {
+            return webIdentitySource(region);
         }
-        if (has(SHARED_FILE)) {
-            var file = Path.of(need(SHARED_FILE));
-            var profile = find("AWS_PROFILE").orElse("default");
-            return new CredentialSource.Stored("the profile " + profile + " in " + file, () -> profile(file, profile));
+        if (hasVariable(SHARED_FILE)) {
+            var file = Path.of(requireVariable(SHARED_FILE));
+            var profile = findVariable("AWS_PROFILE").orElse("default");
+            return new CredentialSource.Stored(
+                    "the profile " + profile + " in " + file, () -> readProfile(file, profile));
         }
-        if (has(CONTAINER)) {
-            return container();
+        if (hasVariable(CONTAINER)) {
+            return containerSource();
         }
-        if (has(METADATA)) {
-            return instanceRole();
+        if (hasVariable(METADATA)) {
+            return instanceRoleSource();
         }
         throw new IOException(
                 "I have no credentials for S3. Write `access-key-id` and `secret-key-file`, or `credentials:"
@@ -114,7 +115,7 @@ public final class AwsEnvironment {
                         + WEB_TOKEN);
     }
 
-    private static AccessKey profile(Path file, String profile) throws IOException {
+    private static S3AccessKey readProfile(Path file, String profile) throws IOException {
         var values = new HashMap<String, String>();
         var isInside = false;
         for (var line : Files.readString(file).replace("\uFEFF", "").lines().toList()) {
@@ -125,39 +126,42 @@ public final class AwsEnvironment {
                 values.put(pair[0].strip().toLowerCase(Locale.ROOT), pair[1].strip());
             }
         }
-        return new AccessKey(
+        return new S3AccessKey(
                 values.getOrDefault("aws_access_key_id", ""),
                 values.getOrDefault("aws_secret_access_key", ""),
                 values.getOrDefault("aws_session_token", ""));
     }
 
-    private CredentialSource webIdentity(String region) throws IOException {
+    private CredentialSource webIdentitySource(String region) throws IOException {
         return new CredentialSource.WebIdentity(
                 endpoint("sts", region().orElse(region)),
-                need("AWS_ROLE_ARN"),
-                find("AWS_ROLE_SESSION_NAME").orElse("quorate"),
-                Path.of(need(WEB_TOKEN)));
+                requireVariable("AWS_ROLE_ARN"),
+                findVariable("AWS_ROLE_SESSION_NAME").orElse("quorate"),
+                Path.of(requireVariable(WEB_TOKEN)));
     }
 
-    private CredentialSource container() throws IOException {
+    private CredentialSource containerSource() throws IOException {
         var relative = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI";
-        var file = find("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE").map(Path::of);
+        var file = findVariable("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE").map(Path::of);
         return new CredentialSource.Container(
-                has(CONTAINER) ? url(CONTAINER, need(CONTAINER)) : url(relative, "http://" + ECS + need(relative)),
+                hasVariable(CONTAINER)
+                        ? parseSafeUrl(CONTAINER, requireVariable(CONTAINER))
+                        : parseSafeUrl(relative, "http://" + ECS + requireVariable(relative)),
                 () -> file.isPresent()
                         ? Files.readString(file.get()).strip()
-                        : find("AWS_CONTAINER_AUTHORIZATION_TOKEN").orElse(""));
+                        : findVariable("AWS_CONTAINER_AUTHORIZATION_TOKEN").orElse(""));
     }
 
-    private CredentialSource instanceRole() throws IOException {
-        if (find("AWS_EC2_METADATA_DISABLED").orElse("").equalsIgnoreCase("true")) {
+    private CredentialSource instanceRoleSource() throws IOException {
+        if (findVariable("AWS_EC2_METADATA_DISABLED").orElse("").equalsIgnoreCase("true")) {
             throw new IOException("AWS_EC2_METADATA_DISABLED forbids me to use the instance role");
         }
-        var host = find(METADATA + "_MODE").orElse("").equalsIgnoreCase("IPv6") ? EC2_IPV6 : EC2;
-        return new CredentialSource.InstanceRole(url(METADATA, find(METADATA).orElse("http://" + host)));
+        var host = findVariable(METADATA + "_MODE").orElse("").equalsIgnoreCase("IPv6") ? EC2_IPV6 : EC2;
+        return new CredentialSource.InstanceRole(
+                parseSafeUrl(METADATA, findVariable(METADATA).orElse("http://" + host)));
     }
 
-    private static URI url(String origin, String text) throws IOException {
+    private static URI parseSafeUrl(String origin, String text) throws IOException {
         try {
             var url = new URI(text);
             if (url.getHost() != null
@@ -173,15 +177,16 @@ public final class AwsEnvironment {
         throw new IOException(origin + " must give an https URL without a login, or an http URL on this machine");
     }
 
-    private boolean has(String name) {
-        return find(name).isPresent();
+    private boolean hasVariable(String name) {
+        return findVariable(name).isPresent();
     }
 
-    private String need(String name) throws IOException {
-        return find(name).orElseThrow(() -> new IOException("the environment variable " + name + " is not set"));
+    private String requireVariable(String name) throws IOException {
+        return findVariable(name)
+                .orElseThrow(() -> new IOException("the environment variable " + name + " is not set"));
     }
 
-    private Optional<String> find(String name) {
+    private Optional<String> findVariable(String name) {
         return Optional.ofNullable(variables.get(name)).map(String::strip).filter(value -> !value.isEmpty());
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 
 /// Carries the requests of one session, one at a time, and repeats them after a pause. It checks the brake several
 /// times a second, and follows no redirect.
-final class HttpCalls implements AutoCloseable {
+final class AwsHttpClient implements AutoCloseable {
     private static final Duration TO_CONNECT = Duration.ofSeconds(10);
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
@@ -45,7 +45,7 @@ final class HttpCalls implements AutoCloseable {
     /// `secrets` are taken out of whatever the server says.
     @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
     record Request(String method, URI url, Map<String, String> headers, byte[] body, List<String> secrets) {
-        Duration silence() {
+        Duration idleTimeout() {
             return method.equals("POST") && String.valueOf(url.getRawQuery()).startsWith("uploadId=")
                     ? TO_JOIN
                     : SILENCE;
@@ -68,11 +68,11 @@ final class HttpCalls implements AutoCloseable {
     private final HttpClient http;
     private volatile Duration lastByte = Duration.ZERO;
 
-    HttpCalls(Network network, Clock clock, Cancellation cancellation) {
+    AwsHttpClient(Network network, Clock clock, Cancellation cancellation) {
         this(network, clock, cancellation, false);
     }
 
-    private HttpCalls(Network network, Clock clock, Cancellation cancellation, boolean isDirect) {
+    private AwsHttpClient(Network network, Clock clock, Cancellation cancellation, boolean isDirect) {
         this.network = network;
         this.clock = clock;
         this.cancellation = cancellation;
@@ -85,21 +85,21 @@ final class HttpCalls implements AutoCloseable {
     }
 
     /// For a metadata service. A proxy would see the key, or fetch that of its own machine.
-    HttpCalls direct() {
-        return new HttpCalls(network, clock, cancellation, true);
+    AwsHttpClient withoutProxy() {
+        return new AwsHttpClient(network, clock, cancellation, true);
     }
 
-    static boolean fitsHeader(String value) {
+    static boolean isValidHeader(String value) {
         return value.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
     }
 
-    AwsAnswer send(S3Bucket.Reader<Request> maker) throws IOException {
+    AwsResponse send(S3Bucket.IoSupplier<Request> maker) throws IOException {
         return send(maker, new byte[0]);
     }
 
     /// Makes the request anew for each try, so that its key and signature are fresh. An answer of the size of `spare`
     /// is written into it, because Java grows its heap for large arrays before it collects them.
-    AwsAnswer send(S3Bucket.Reader<Request> maker, byte[] spare) throws IOException {
+    AwsResponse send(S3Bucket.IoSupplier<Request> maker, byte[] spare) throws IOException {
         try {
             var unanswered = 0;
             for (var tries = 1; ; tries++) {
@@ -107,7 +107,7 @@ final class HttpCalls implements AutoCloseable {
                 var request = maker.read();
                 var askedSeconds = 0L;
                 try {
-                    var answer = once(request, spare);
+                    var answer = sendOnce(request, spare);
                     if (!answer.isTransient() || tries >= TRIES_WHEN_BUSY) {
                         return answer;
                     }
@@ -124,7 +124,7 @@ final class HttpCalls implements AutoCloseable {
                                 e);
                     }
                 }
-                pause(tries, askedSeconds);
+                backOff(tries, askedSeconds);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -132,7 +132,7 @@ final class HttpCalls implements AutoCloseable {
         }
     }
 
-    private void pause(int tries, long askedSeconds) throws IOException, InterruptedException {
+    private void backOff(int tries, long askedSeconds) throws IOException, InterruptedException {
         var most = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << (tries - 1));
         var millis = Math.clamp(
                 askedSeconds * 1000, ThreadLocalRandom.current().nextLong(most / 2, most), LONGEST_PAUSE_MILLIS);
@@ -142,12 +142,13 @@ final class HttpCalls implements AutoCloseable {
         }
     }
 
-    private AwsAnswer once(Request request, byte[] spare) throws IOException, ExecutionException, InterruptedException {
+    private AwsResponse sendOnce(Request request, byte[] spare)
+            throws IOException, ExecutionException, InterruptedException {
         var built = (isDirect ? HttpRequest.newBuilder(request.url()) : network.newRequest(request.url()))
-                .method(request.method(), publisher(request.body()));
+                .method(request.method(), bodyPublisher(request.body()));
         for (var header : request.headers().entrySet()) {
             // Java's own complaint would quote the value.
-            if (!fitsHeader(header.getValue())) {
+            if (!isValidHeader(header.getValue())) {
                 throw new IOException("the value for the header " + header.getKey() + " is not one line of ASCII");
             }
             if (!SET_BY_JAVA.contains(header.getKey().toLowerCase(Locale.ROOT))) {
@@ -155,26 +156,27 @@ final class HttpCalls implements AutoCloseable {
             }
         }
         lastByte = clock.elapsed();
-        var response = awaited(
+        var response = awaitResponse(
                 request,
                 http.sendAsync(
                         built.build(),
-                        HttpResponse.BodyHandlers.limiting(head -> subscriber(head, spare), BucketShelf.PART_BYTES)));
-        return new AwsAnswer(request, response.statusCode(), response.headers(), response.body());
+                        HttpResponse.BodyHandlers.limiting(
+                                head -> bodySubscriber(head, spare), S3FileStorage.PART_BYTES)));
+        return new AwsResponse(request, response.statusCode(), response.headers(), response.body());
     }
 
-    private HttpRequest.BodyPublisher publisher(byte[] body) {
+    private HttpRequest.BodyPublisher bodyPublisher(byte[] body) {
         return body.length == 0
                 ? HttpRequest.BodyPublishers.noBody()
                 : HttpRequest.BodyPublishers.fromPublisher(
-                        HttpRequest.BodyPublishers.ofInputStream(() -> new Outgoing(body)), body.length);
+                        HttpRequest.BodyPublishers.ofInputStream(() -> new RequestBody(body)), body.length);
     }
 
-    private HttpResponse.BodySubscriber<byte[]> subscriber(HttpResponse.ResponseInfo head, byte[] spare) {
+    private HttpResponse.BodySubscriber<byte[]> bodySubscriber(HttpResponse.ResponseInfo head, byte[] spare) {
         lastByte = clock.elapsed();
-        var body = new Incoming(
+        var body = new ResponseBody(
                 spare,
-                Math.clamp(head.headers().firstValueAsLong("Content-Length").orElse(0), 0, BucketShelf.PART_BYTES));
+                Math.clamp(head.headers().firstValueAsLong("Content-Length").orElse(0), 0, S3FileStorage.PART_BYTES));
         return HttpResponse.BodySubscribers.mapping(
                 HttpResponse.BodySubscribers.ofByteArrayConsumer(piece -> {
                     lastByte = clock.elapsed();
@@ -183,7 +185,7 @@ final class HttpCalls implements AutoCloseable {
                 _ -> body.bytes());
     }
 
-    private <T> T awaited(Request request, Future<T> coming)
+    private <T> T awaitResponse(Request request, Future<T> coming)
             throws IOException, ExecutionException, InterruptedException {
         var end = clock.elapsed().plus(LONGEST_CALL);
         try {
@@ -193,9 +195,9 @@ final class HttpCalls implements AutoCloseable {
                 } catch (TimeoutException _) {
                     cancellation.throwIfCanceled();
                 }
-                if (clock.elapsed().minus(lastByte).compareTo(request.silence()) > 0) {
+                if (clock.elapsed().minus(lastByte).compareTo(request.idleTimeout()) > 0) {
                     throw new HttpTimeoutException(request.server() + " did not answer for "
-                            + request.silence().toSeconds() + " s");
+                            + request.idleTimeout().toSeconds() + " s");
                 }
                 if (clock.elapsed().compareTo(end) > 0) {
                     throw new HttpTimeoutException(request.server() + " needed more than " + LONGEST_CALL.toMinutes()
@@ -213,8 +215,8 @@ final class HttpCalls implements AutoCloseable {
     }
 
     /// Java reads on only when the socket has taken the last piece.
-    private final class Outgoing extends ByteArrayInputStream {
-        Outgoing(byte[] body) {
+    private final class RequestBody extends ByteArrayInputStream {
+        RequestBody(byte[] body) {
             super(body);
         }
 
@@ -226,8 +228,8 @@ final class HttpCalls implements AutoCloseable {
     }
 
     /// Saves a copy of megabytes when the length was announced.
-    private static final class Incoming extends ByteArrayOutputStream {
-        Incoming(byte[] spare, int expected) {
+    private static final class ResponseBody extends ByteArrayOutputStream {
+        ResponseBody(byte[] spare, int expected) {
             super(0);
             buf = spare.length == expected ? spare : new byte[expected];
         }

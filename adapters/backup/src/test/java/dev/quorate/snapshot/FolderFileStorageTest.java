@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,22 +12,22 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-final class FolderShelfTest extends PlaceContract {
+final class FolderFileStorageTest extends PlaceContract {
 
     @Override
-    Shelf shelf() throws IOException {
-        return new FolderShelf(Files.createDirectories(home.resolve("mounted")), "prod");
+    FileStorage shelf() throws IOException {
+        return new FolderFileStorage(Files.createDirectories(home.resolve("mounted")), "prod");
     }
 
     @Test
     void a_folder_that_is_not_mounted_is_not_made() {
-        assertThatThrownBy(() -> new FolderShelf(home.resolve("absent"), "prod").visit(Cancellation.NEVER))
+        assertThatThrownBy(() -> new FolderFileStorage(home.resolve("absent"), "prod").openSession(Cancellation.NEVER))
                 .hasMessageContaining("Mount or create it");
     }
 
     @Test
     void a_trial_by_root_makes_no_folder_that_would_lock_the_bot_out() throws Exception {
-        assertThat(place().tryOut()).isEmpty();
+        assertThat(place().testAccess()).isEmpty();
 
         assertThat(home.resolve("mounted")).isEmptyDirectory();
     }

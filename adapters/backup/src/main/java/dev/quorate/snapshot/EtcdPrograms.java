@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.cluster.Version;
 import java.io.IOException;
@@ -22,21 +22,21 @@ public record EtcdPrograms(List<Path> folders) {
     }
 
     /// All of one minor version. `version` is that of `etcd`.
-    public record Kit(Version version, Path etcd, Path etcdctl, Path restorer) {}
+    public record Toolset(Version version, Path etcd, Path etcdctl, Path restorer) {}
 
     private record Program(Path path, Version version) {}
 
     /// Returns the programs for snapshots of this minor version.
-    public Optional<Kit> fitting(Version wanted) throws InterruptedException {
-        var etcd = find("etcd", "--version", wanted);
-        var etcdctl = etcd.isEmpty() ? etcd : find("etcdctl", "version", wanted);
+    public Optional<Toolset> findToolset(Version wanted) throws InterruptedException {
+        var etcd = findProgram("etcd", "--version", wanted);
+        var etcdctl = etcd.isEmpty() ? etcd : findProgram("etcdctl", "version", wanted);
         if (etcdctl.isEmpty()) {
             return Optional.empty();
         }
         // The etcdctl of 3.5 still restores.
-        return find("etcdutl", "version", wanted)
+        return findProgram("etcdutl", "version", wanted)
                 .or(() -> etcdctl.filter(_ -> !wanted.isAtLeast(3, 6, 0)))
-                .map(restorer -> new Kit(
+                .map(restorer -> new Toolset(
                         etcd.orElseThrow().version(),
                         etcd.orElseThrow().path(),
                         etcdctl.get().path(),
@@ -44,15 +44,15 @@ public record EtcdPrograms(List<Path> folders) {
     }
 
     /// Says which programs are missing for this version, as a clause.
-    public static String lacking(Version wanted) {
+    public static String describeMissing(Version wanted) {
         return "I lack " + (wanted.isAtLeast(3, 6, 0) ? "etcd, etcdctl or etcdutl " : "etcd or etcdctl ")
                 + wanted.major() + "." + wanted.minor() + " for a restore test";
     }
 
-    private Optional<Program> find(String name, String question, Version wanted) throws InterruptedException {
+    private Optional<Program> findProgram(String name, String question, Version wanted) throws InterruptedException {
         for (var folder : folders) {
             var path = folder.resolve(name).toAbsolutePath();
-            var version = Files.isExecutable(path) ? version(path, question) : Optional.<Version>empty();
+            var version = Files.isExecutable(path) ? readVersion(path, question) : Optional.<Version>empty();
             if (version.filter(wanted::sameMinor).isPresent()) {
                 return Optional.of(new Program(path, version.get()));
             }
@@ -60,9 +60,9 @@ public record EtcdPrograms(List<Path> folders) {
         return Optional.empty();
     }
 
-    private static Optional<Version> version(Path program, String question) throws InterruptedException {
+    private static Optional<Version> readVersion(Path program, String question) throws InterruptedException {
         try {
-            var process = Scratch.bare(List.of(program.toString(), question))
+            var process = ScratchFolder.isolatedProcess(List.of(program.toString(), question))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try (var out = process.getInputStream()) {

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
@@ -15,11 +15,11 @@ public record S3Bucket(
         String prefix,
         String region,
         S3Credentials credentials,
-        Reader<Network> network,
+        IoSupplier<Network> network,
         Clock clock) {
 
     /// Reads at each use what may change while the bot runs.
-    public interface Reader<T> {
+    public interface IoSupplier<T> {
         T read() throws IOException;
     }
 }

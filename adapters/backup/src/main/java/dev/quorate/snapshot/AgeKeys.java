@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.snapshot;
 
 import com.exceptionfactory.jagged.RecipientStanzaReader;
 import com.exceptionfactory.jagged.RecipientStanzaWriter;
@@ -44,7 +44,7 @@ public final class AgeKeys {
                 recipients.add(new X25519KeyFactory().translateKey(secret).toString());
             }
             var keys = new AgeKeys(List.copyOf(recipients), identities);
-            if (keys.writers().size() + keys.readers().size() > 0) {
+            if (keys.stanzaWriters().size() + keys.stanzaReaders().size() > 0) {
                 return keys;
             }
         } catch (GeneralSecurityException | RuntimeException _) {
@@ -53,30 +53,30 @@ public final class AgeKeys {
         throw new IllegalArgumentException("not a key of age");
     }
 
-    boolean canOpen() {
+    boolean canDecrypt() {
         return !identities.isEmpty();
     }
 
     /// Closing the result writes the last chunk, and closes `sink`.
-    OutputStream encrypting(OutputStream sink) throws IOException {
+    OutputStream encryptTo(OutputStream sink) throws IOException {
         try {
-            return Channels.newOutputStream(
-                    new StandardEncryptingChannelFactory().newEncryptingChannel(Channels.newChannel(sink), writers()));
+            return Channels.newOutputStream(new StandardEncryptingChannelFactory()
+                    .newEncryptingChannel(Channels.newChannel(sink), stanzaWriters()));
         } catch (GeneralSecurityException e) {
             throw new IOException("I cannot encrypt with that key", e);
         }
     }
 
-    InputStream decrypting(InputStream source) throws IOException {
+    InputStream decryptFrom(InputStream source) throws IOException {
         try {
-            return Channels.newInputStream(
-                    new StandardDecryptingChannelFactory().newDecryptingChannel(new Filling(source), readers()));
+            return Channels.newInputStream(new StandardDecryptingChannelFactory()
+                    .newDecryptingChannel(new FullReadChannel(source), stanzaReaders()));
         } catch (GeneralSecurityException e) {
             throw new IOException("no key in `key-file` opens the copy, or its start is damaged", e);
         }
     }
 
-    private List<RecipientStanzaWriter> writers() throws GeneralSecurityException {
+    private List<RecipientStanzaWriter> stanzaWriters() throws GeneralSecurityException {
         var writers = new ArrayList<RecipientStanzaWriter>();
         for (var recipient : recipients) {
             writers.add(X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(recipient));
@@ -84,7 +84,7 @@ public final class AgeKeys {
         return writers;
     }
 
-    private List<RecipientStanzaReader> readers() throws GeneralSecurityException {
+    private List<RecipientStanzaReader> stanzaReaders() throws GeneralSecurityException {
         var readers = new ArrayList<RecipientStanzaReader>();
         for (var identity : identities) {
             readers.add(X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(identity));
@@ -93,7 +93,7 @@ public final class AgeKeys {
     }
 
     /// Fills each buffer as a file would, so that the library never takes a short read for the last chunk.
-    private record Filling(InputStream source) implements ReadableByteChannel {
+    private record FullReadChannel(InputStream source) implements ReadableByteChannel {
         @Override
         public int read(ByteBuffer into) throws IOException {
             var bytes = source.readNBytes(into.remaining());
