@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.chat.console.ClientOptions;
-import dev.quorate.chat.console.ConsoleClient;
+import dev.quorate.chat.console.client.ClientOptions;
+import dev.quorate.chat.console.client.ConsoleClient;
 import dev.quorate.deploy.config.ConfigurationFile;
 import java.nio.file.Path;
 import java.time.Duration;

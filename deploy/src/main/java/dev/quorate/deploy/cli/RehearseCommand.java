@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.chat.console.CannotListen;
-import dev.quorate.chat.console.IncidentReader;
+import dev.quorate.chat.console.client.IncidentReader;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SignInLinks;
@@ -141,7 +141,8 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
     }
 
     private boolean printIncident(Notice.Incident.Stage stage) throws InterruptedException {
-        return new IncidentReader(chat("carol").options(), streams.out()).print(stage, RehearsalStage.LONGEST_WAIT);
+        return new IncidentReader(chat("carol").options(), streams.out())
+                .awaitAndPrint(stage, RehearsalStage.LONGEST_WAIT);
     }
 
     private void printLink(RehearsalStage stage) {

@@ -86,7 +86,7 @@ final class Serving {
     private void serveUnlessStopped() throws CannotListen, InterruptedException {
         var hook = new Thread(this::stop, "stop");
         Runtime.getRuntime().addShutdownHook(hook);
-        if (!SighupHandler.calls(this::reload)) {
+        if (!SighupHandler.install(this::reload)) {
             LOG.warn("This process cannot receive SIGHUP, so it cannot reload. Restart it to apply a changed"
                     + " configuration.");
         }

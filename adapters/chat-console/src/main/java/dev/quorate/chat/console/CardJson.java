@@ -17,14 +17,14 @@ import java.util.stream.IntStream;
 
 /// A card as JSON. A room first gets the whole card as `plan`, and after that only the changes as `card`.
 record CardJson(Card card, NoticeJson line) {
-    ObjectNode plan() {
-        return asked(described(fields("plan", text()))).node();
+    ObjectNode toPlanJson() {
+        return addRequestFields(addPlanFields(commonFields("plan", cardText()))).node();
     }
 
     /// Returns only the plan. A preview has no run and needs no approval, so the request's fields are null.
-    ObjectNode preview(String text) {
+    ObjectNode toPreviewJson(String text) {
         var digest = card.request().plan().digest().hex();
-        return described(line.fields(
+        return addPlanFields(line.commonFields(
                         "plan",
                         digest,
                         "",
@@ -37,7 +37,7 @@ record CardJson(Card card, NoticeJson line) {
     }
 
     /// The card ends with what to type, because a terminal has no buttons.
-    private String text() {
+    private String cardText() {
         var plan = card.request().plan();
         var brief = plan.digest().brief();
         var choices = card.state() == RunState.WAITING
@@ -54,47 +54,49 @@ record CardJson(Card card, NoticeJson line) {
                 .stripTrailing();
     }
 
-    private Fields described(Fields fields) {
+    private JsonBuilder addPlanFields(JsonBuilder jsonBuilder) {
         var plan = card.request().plan();
-        return fields.with("digest", plan.digest().hex())
+        return jsonBuilder
+                .with("digest", plan.digest().hex())
                 .with("cluster", plan.ask().cluster().value())
                 .with("title", plan.title())
                 .with("risk", plan.risk().word())
                 .with("observed", plan.observedAt().toString())
                 .with("asker", plan.ask().asker())
                 .with("reason", plan.ask().reason().orElse(""))
-                .texts("remarks", plan.remarks())
+                .withTexts("remarks", plan.remarks())
                 .with("window", plan.forecast().window().orElse(""))
-                .objects("steps", steps());
+                .withObjects("steps", stepsJson());
     }
 
-    private Fields asked(Fields fields) {
-        return fields.with("expires", card.request().expires().toString())
+    private JsonBuilder addRequestFields(JsonBuilder jsonBuilder) {
+        return jsonBuilder
+                .with("expires", card.request().expires().toString())
                 .with("needs", card.request().describeNeededVotes())
-                .objects("votes", votes())
-                .with("missing", missing());
+                .withObjects("votes", votesJson())
+                .with("missing", missingApprovals());
     }
 
-    ObjectNode update() {
-        return fields("card", news())
+    ObjectNode toUpdateJson() {
+        return commonFields("card", describeState())
                 .with("verified", card.verified())
                 .with("updated", card.updated().toString())
-                .objects("votes", votes())
-                .with("missing", missing())
+                .withObjects("votes", votesJson())
+                .with("missing", missingApprovals())
                 .node();
     }
 
     /// Returns how many approvals are still missing.
-    private int missing() {
+    private int missingApprovals() {
         var yes = card.votes().stream().filter(Vote.Yes.class::isInstance).count();
         return (int) Math.max(0, card.request().rule().approvals() - yes);
     }
 
-    private Fields fields(String kind, String text) {
+    private JsonBuilder commonFields(String kind, String text) {
         var plan = card.request().plan();
         var step = Math.clamp(card.mark().step(), 0, plan.steps().size());
         var begun = card.state().isUnderWay() ? step : 0;
-        return line.fields(
+        return line.commonFields(
                 kind,
                 plan.digest().hex(),
                 card.run().value(),
@@ -103,56 +105,56 @@ record CardJson(Card card, NoticeJson line) {
                 text);
     }
 
-    private String news() {
+    private String describeState() {
         return "plan " + card.request().plan().digest().brief() + " is " + card.stateLabel()
                 + (card.last().isEmpty() ? "" : ": " + card.last());
     }
 
-    private List<ObjectNode> steps() {
+    private List<ObjectNode> stepsJson() {
         var plan = card.request().plan();
         var forecast = plan.forecast();
         return PlanPhase.of(plan).stream()
                 .flatMap(phase -> IntStream.rangeClosed(phase.first(), phase.last())
-                        .mapToObj(number ->
-                                step(plan.step(number), forecast.row(number)).put("phase", phase.title())))
+                        .mapToObj(number -> stepJson(plan.step(number), forecast.row(number))
+                                .put("phase", phase.title())))
                 .toList();
     }
 
-    private ObjectNode step(Step step, Forecast.Row row) {
-        return new Fields(Wire.object())
+    private ObjectNode stepJson(Step step, Forecast.Row row) {
+        return new JsonBuilder(ConsoleProtocol.newObject())
                 .with("number", row.step())
                 .with("title", step.title())
                 .with("risk", step.risk().word())
                 .with("target", step.target())
-                .with("quorum", quorum(row))
+                .with("quorum", quorumJson(row))
                 .with("undo", step.undo().words())
                 .with("pointOfNoReturn", step.pointOfNoReturn())
-                .texts("commands", Commands.of(card.request().plan(), step, card.via()))
+                .withTexts("commands", Commands.of(card.request().plan(), step, card.via()))
                 .node();
     }
 
-    private static ObjectNode quorum(Forecast.Row row) {
-        return new Fields(Wire.object())
+    private static ObjectNode quorumJson(Forecast.Row row) {
+        return new JsonBuilder(ConsoleProtocol.newObject())
                 .with("before", row.before().toString())
                 .with("during", row.during().toString())
                 .with("after", row.after().toString())
                 .node();
     }
 
-    private List<ObjectNode> votes() {
-        return card.votes().stream().map(CardJson::vote).toList();
+    private List<ObjectNode> votesJson() {
+        return card.votes().stream().map(CardJson::voteJson).toList();
     }
 
-    private static ObjectNode vote(Vote vote) {
+    private static ObjectNode voteJson(Vote vote) {
         return switch (vote) {
             case Vote.Yes yes ->
-                voted(yes, true).with("reason", yes.reason().orElse("")).node();
-            case Vote.No no -> voted(no, false).with("reason", no.reason()).node();
+                voteFields(yes, true).with("reason", yes.reason().orElse("")).node();
+            case Vote.No no -> voteFields(no, false).with("reason", no.reason()).node();
         };
     }
 
-    private static Fields voted(Vote vote, boolean yes) {
-        return new Fields(Wire.object())
+    private static JsonBuilder voteFields(Vote vote, boolean yes) {
+        return new JsonBuilder(ConsoleProtocol.newObject())
                 .with("person", vote.person())
                 .with("yes", yes)
                 .with("at", vote.at().toString());

@@ -22,36 +22,36 @@ final class ClientConnection {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
     private final SocketChannel channel;
-    private final Peer peer;
+    private final SocketPeer peer;
     private final ServerState server;
     private final MessageHandler handler;
     private final SendQueue sendQueue;
     private final Deque<String> threads = new ArrayDeque<>();
-    private @Nullable Membership seat;
+    private @Nullable Membership membership;
 
     /// The client's room and identity, known after its hello.
-    private record Membership(String name, Room room, String person) {}
+    private record Membership(String name, ConsoleRoom room, String person) {}
 
-    ClientConnection(SocketChannel channel, Peer peer, ServerState server, MessageHandler handler) {
+    ClientConnection(SocketChannel channel, SocketPeer peer, ServerState server, MessageHandler handler) {
         this.channel = channel;
         this.peer = peer;
         this.server = server;
         this.handler = handler;
         this.sendQueue = new SendQueue(
                 channel,
-                server.error("You read too slowly: " + SendQueue.MOST_WAITING
+                server.errorLine("You read too slowly: " + SendQueue.MOST_WAITING
                         + " lines were waiting for you. Connect again to go on."));
     }
 
     void serve() {
         sendQueue.start();
         try {
-            handleAll(new LineInput(channel, Wire.LONGEST_REQUEST));
+            handleAll(new BoundedLineReader(channel, ConsoleProtocol.LONGEST_REQUEST));
         } catch (IOException e) {
             LOG.debug("a client went away", e);
         } finally {
-            if (seat != null) {
-                seat.room().leave(sendQueue);
+            if (membership != null) {
+                membership.room().leave(sendQueue);
             }
             sendQueue.finish();
         }
@@ -62,7 +62,7 @@ final class ClientConnection {
     }
 
     /// Whether one of this client's latest messages began this thread.
-    synchronized boolean began(String thread) {
+    synchronized boolean ownsThread(String thread) {
         return threads.contains(thread);
     }
 
@@ -74,92 +74,95 @@ final class ClientConnection {
         return threads.getLast();
     }
 
-    private void handleAll(LineInput input) throws IOException {
+    private void handleAll(BoundedLineReader input) throws IOException {
         while (true) {
             switch (input.next()) {
-                case LineInput.Line(var text) -> handle(Request.of(text));
-                case LineInput.TooLong _ ->
-                    complain("That line is longer than " + Wire.LONGEST_REQUEST + " bytes; say it shorter.");
-                case LineInput.End _ -> {
+                case BoundedLineReader.Line(var text) -> handle(ClientRequest.parse(text));
+                case BoundedLineReader.TooLong _ ->
+                    sendError(
+                            "That line is longer than " + ConsoleProtocol.LONGEST_REQUEST + " bytes; say it shorter.");
+                case BoundedLineReader.End _ -> {
                     return;
                 }
             }
         }
     }
 
-    private void handle(Request request) {
+    private void handle(ClientRequest request) {
         switch (request) {
-            case Request.Hello hello when seat == null -> greet(hello);
-            case Request.Hello _ -> complain("You are in a room already; connect again for another one.");
-            case Request.Say(var text) -> say(text);
-            case Request.Complete(var typed) -> sendQueue.put(server.candidates(typed));
-            case Request.Unclear(var why) -> complain(why);
+            case ClientRequest.Hello hello when membership == null -> onHello(hello);
+            case ClientRequest.Hello _ -> sendError("You are in a room already; connect again for another one.");
+            case ClientRequest.Say(var text) -> onSay(text);
+            case ClientRequest.Complete(var typed) -> sendQueue.put(server.candidatesLine(typed));
+            case ClientRequest.Invalid(var why) -> sendError(why);
         }
     }
 
-    private void greet(Request.Hello hello) {
-        var name = server.roomName(hello.room());
+    private void onHello(ClientRequest.Hello hello) {
+        var name = server.resolveRoom(hello.room());
         if (name.isEmpty()) {
-            complain(server.whichRoom(hello.room()));
-        } else if (hello.as().isPresent() && !server.allowsAs(peer)) {
-            complain(noMasks());
+            sendError(server.roomChoiceHint(hello.room()));
+        } else if (hello.as().isPresent() && !server.mayImpersonate(peer)) {
+            sendError(impersonationRefusal());
         } else {
             var taken = new Membership(
                     name.get(),
                     server.room(name.get()),
-                    hello.as().filter(as -> !as.isBlank()).map(server::login).orElse(peer.user()));
-            seat = taken;
-            taken.room().join(sendQueue, server.welcome(taken.name(), who(taken)), hello.after());
+                    hello.as().filter(as -> !as.isBlank()).map(server::loginOf).orElse(peer.user()));
+            membership = taken;
+            taken.room().join(sendQueue, server.welcomeLine(taken.name(), displayName(taken)), hello.after());
         }
     }
 
-    private String noMasks() {
+    private String impersonationRefusal() {
         return "You cannot speak as somebody else: "
-                + (server.allowsSomebodyAs()
+                + (server.allowsImpersonation()
                         ? "only root may, and you are " + TextEscaper.escapeLine(peer.user()) + "."
                         : "allow-as is not set in this bot's configuration.")
                 + " Connect without `as`.";
     }
 
-    private void say(String text) {
-        var at = seat;
+    private void onSay(String text) {
+        var at = membership;
         if (at == null) {
-            complain("Say hello first: {\"room\": \"ops\"}.");
+            sendError("Say hello first: {\"room\": \"ops\"}.");
         } else if (text.isBlank() || text.length() > LONGEST_SAID) {
-            complain("I accept 1 to " + LONGEST_SAID + " characters at a time, and this was "
+            sendError("I accept 1 to " + LONGEST_SAID + " characters at a time, and this was "
                     + (text.isBlank() ? "nothing" : text.length()) + ".");
         } else {
-            pass(at, text);
+            forwardToHandler(at, text);
         }
     }
 
     /// Passes a message to the handler. Sends its thread to the client first, before any reply can arrive.
-    private void pass(Membership at, String text) {
+    private void forwardToHandler(Membership at, String text) {
         var place = new Place(at.name(), newThread());
-        sendQueue.put(server.acknowledgement(place.thread()));
-        at.room().relay(sendQueue, server.said(place, who(at), PasswordMasker.mask(text)));
+        sendQueue.put(server.ackLine(place.thread()));
+        at.room().relay(sendQueue, server.relayedLine(place, displayName(at), PasswordMasker.mask(text)));
         try {
-            handler.handle(new IncomingMessage(account(at), place, text));
+            handler.handle(new IncomingMessage(accountOf(at), place, text));
         } catch (RuntimeException e) {
-            LOG.error("a line of {} was not taken", who(at), e);
-            sendQueue.put(server.broken(place));
+            LOG.error("a line of {} was not taken", displayName(at), e);
+            sendQueue.put(server.internalErrorLine(place));
         }
     }
 
     /// Returns the account. A user who speaks as somebody else is named too, in the room and in the audit record.
-    private People.Account account(Membership at) {
+    private People.Account accountOf(Membership at) {
         return at.person().equals(peer.user())
                 ? new People.Account("unix", at.person(), Optional.empty(), peer.login())
-                : new People.Account("unix", at.person(), Optional.of(peer.named()));
+                : new People.Account("unix", at.person(), Optional.of(peer.displayName()));
     }
 
     /// Returns the name that the room sees. It includes the real user behind `as` and behind `sudo`.
-    private String who(Membership at) {
+    private String displayName(Membership at) {
         return TextEscaper.escapeLine(
-                at.person().equals(peer.user()) ? peer.named() : at.person() + " (said by " + peer.named() + ")");
+                at.person().equals(peer.user())
+                        ? peer.displayName()
+                        : at.person() + " (said by " + peer.displayName() + ")");
     }
 
-    private void complain(String why) {
-        sendQueue.put(server.error(why));
+    private void sendError(String why) {
+        sendQueue.put(server.errorLine(why));
     }
 }

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// Notices posted before `listen` are kept for later clients. `close` gives clients two seconds to read the rest.
 public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     private static final int MOST_CLIENTS = 200;
-    private static final Duration FAREWELL = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleChat.class);
 
     /// - `rooms`: the rooms that clusters are bound to, as written in the configuration: `console:ops`
@@ -63,7 +63,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     }
 
     private final Settings settings;
-    private final Peer.Source peers;
+    private final SocketPeer.Source peers;
     private final Clock clock;
     private final ServerState server;
     private final Set<ClientConnection> clients = ConcurrentHashMap.newKeySet();
@@ -71,18 +71,18 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     /// `completion` returns the grammar's candidates for a half-typed line.
     public ConsoleChat(Settings settings, Function<String, List<String>> completion, Clock clock) {
-        this(settings, completion, clock, byKernel(new PeerProcess(settings.socket())));
+        this(settings, completion, clock, kernelPeerSource(new PeerProcessFinder(settings.socket())));
     }
 
-    ConsoleChat(Settings settings, Function<String, List<String>> completion, Clock clock, Peer.Source peers) {
+    ConsoleChat(Settings settings, Function<String, List<String>> completion, Clock clock, SocketPeer.Source peers) {
         this.settings = settings;
         this.peers = peers;
         this.clock = clock;
         this.server = new ServerState(settings, completion, clock);
     }
 
-    private static Peer.Source byKernel(PeerProcess processes) {
-        return channel -> Peer.byKernel(channel).in(processes.accepted());
+    private static SocketPeer.Source kernelPeerSource(PeerProcessFinder processes) {
+        return channel -> SocketPeer.fromKernel(channel).withLoginOf(processes.findLastAccepted());
     }
 
     @Override
@@ -104,9 +104,10 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     /// Sends the link to the one client that asked. The room and its backlog get nothing.
     @Override
     public Optional<Notice> sendPrivateLink(Place place, String words, MessageLayout.Link link) {
-        var asker =
-                clients.stream().filter(client -> client.began(place.thread())).findFirst();
-        asker.ifPresent(client -> client.sendQueue().put(server.answer(place, words + "\n" + link.url())));
+        var asker = clients.stream()
+                .filter(client -> client.ownsThread(place.thread()))
+                .findFirst();
+        asker.ifPresent(client -> client.sendQueue().put(server.answerLine(place, words + "\n" + link.url())));
         return asker.isPresent()
                 ? Optional.empty()
                 : Optional.of(new Notice.Refused(new Refusal(
@@ -117,7 +118,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     /// Shows a notice with the time at which it was first posted.
     public void show(Place place, Notice notice, Instant at) {
-        server.room(place.room()).tell(place, notice, at);
+        server.room(place.room()).postNotice(place, notice, at);
     }
 
     /// Opens the socket and accepts clients. Their messages go to `handler`.
@@ -139,7 +140,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
                 client.sendQueue().finish();
             }
             for (var client : clients) {
-                client.sendQueue().await(FAREWELL);
+                client.sendQueue().awaitWritten(CLOSE_TIMEOUT);
             }
         } catch (IOException e) {
             LOG.warn("the socket {} could not be taken away", settings.socket(), e);

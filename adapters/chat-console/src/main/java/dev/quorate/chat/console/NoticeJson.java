@@ -13,55 +13,58 @@ import java.util.Optional;
 
 /// Renders a notice as the JSON objects of `--json`: first the common fields in a fixed order, then those of its kind.
 /// A notice is one object, except that each line of a host's journal is its own object.
-record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
+public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
     /// Digests are shortened to their first characters, as people type them.
     private static final int BRIEF = 8;
 
-    NoticeJson(Instant at, Place place) {
+    public NoticeJson(Instant at, Place place) {
         this(at, place, Optional.empty());
     }
 
     /// `first`: the card of this run was not shown in this room before.
-    List<ObjectNode> of(Notice notice, boolean first) {
+    public List<ObjectNode> render(Notice notice, boolean first) {
         return switch (notice) {
             case Notice.CardShown(var card) -> {
                 var json = new CardJson(card, this);
-                yield List.of(first ? json.plan() : json.update());
+                yield List.of(first ? json.toPlanJson() : json.toUpdateJson());
             }
-            case Notice.PlanPreviewed preview -> List.of(new CardJson(preview.card(), this).preview(preview.text()));
-            case Notice.HostLines lines -> journal(lines);
-            case Notice.HostSpill spill -> journal(spill.toHostLines());
-            case Notice.Refused refused -> List.of(refusal(refused));
-            case Notice.VoteCast vote -> List.of(vote(vote));
+            case Notice.PlanPreviewed preview ->
+                List.of(new CardJson(preview.card(), this).toPreviewJson(preview.text()));
+            case Notice.HostLines lines -> journalJson(lines);
+            case Notice.HostSpill spill -> journalJson(spill.toHostLines());
+            case Notice.Refused refused -> List.of(refusalJson(refused));
+            case Notice.VoteCast vote -> List.of(voteJson(vote));
             case Notice.RunChanged(var run, var plan, var state, var text) ->
-                List.of(fields("run", plan, run.value(), 0, state.label(), text).node());
-            case Notice.StepChanged step -> List.of(step(step));
-            case Notice.HealthSeen health -> List.of(health(health));
-            case Notice.Reported(var run, var report, _) -> List.of(FindingsJson.add(report(run, report), report));
-            case Notice.Incident incident -> List.of(incident(incident));
+                List.of(commonFields("run", plan, run.value(), 0, state.label(), text)
+                        .node());
+            case Notice.StepChanged step -> List.of(stepJson(step));
+            case Notice.HealthSeen health -> List.of(healthJson(health));
+            case Notice.Reported(var run, var report, _) ->
+                List.of(FindingsJson.add(reportJson(run, report), report));
+            case Notice.Incident incident -> List.of(incidentJson(incident));
             case Notice.Answered(var text, _) ->
-                List.of(fields("answer", "", "", 0, "", text).node());
-            case Notice.Offered(var text, _) -> of(new Notice.Answered(text), first);
+                List.of(commonFields("answer", "", "", 0, "", text).node());
+            case Notice.Offered(var text, _) -> render(new Notice.Answered(text), first);
             case Notice.Abridged(var whole, var brief) ->
-                of(whole, first).stream()
-                        .map(line -> line.put(Wire.BRIEF, brief))
+                render(whole, first).stream()
+                        .map(line -> line.put(ConsoleProtocol.BRIEF, brief))
                         .toList();
-            case Notice.Timed(var answer, _) -> of(answer, first);
+            case Notice.Timed(var answer, _) -> render(answer, first);
             case Notice.AlreadyAsked(var card) ->
-                List.of(new CardJson(card, this).plan().put("text", notice.text()));
+                List.of(new CardJson(card, this).toPlanJson().put("text", notice.text()));
             case Notice.Broken(var run, var text) ->
-                List.of(fields("error", "", run, 0, "", text).node());
+                List.of(commonFields("error", "", run, 0, "", text).node());
         };
     }
 
-    ObjectNode error(String text) {
-        return fields("error", "", "", 0, "", text).node();
+    ObjectNode errorJson(String text) {
+        return commonFields("error", "", "", 0, "", text).node();
     }
 
-    private ObjectNode refusal(Notice.Refused refused) {
+    private ObjectNode refusalJson(Notice.Refused refused) {
         var refusal = refused.refusal();
         return FindingsJson.add(
-                fields("refusal", "", "", 0, "", refusal.text())
+                commonFields("refusal", "", "", 0, "", refusal.text())
                         .with("what", refusal.what())
                         .with("why", refusal.why())
                         .with("instead", refusal.instead())
@@ -70,7 +73,7 @@ record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
     }
 
     /// A terminal cannot edit, so a change is its first line only.
-    private ObjectNode incident(Notice.Incident incident) {
+    private ObjectNode incidentJson(Notice.Incident incident) {
         var report = incident.report();
         var begins = incident.stage() == Notice.Incident.Stage.BEGUN;
         var calling =
@@ -78,7 +81,7 @@ record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
         var link = page.filter(_ -> begins)
                 .map(address -> "\nIts page: " + address.linkTo(incident).url())
                 .orElse("");
-        var line = fields(
+        var line = commonFields(
                         "incident",
                         "",
                         "",
@@ -90,27 +93,28 @@ record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
                 .node();
         switch (incident.stage()) {
             case BEGUN, OVER -> {}
-            case CHANGED -> line.put(Wire.BRIEF, report.rows().getFirst().text());
-            case REPLACED -> line.put(Wire.BRIEF, "");
+            case CHANGED ->
+                line.put(ConsoleProtocol.BRIEF, report.rows().getFirst().text());
+            case REPLACED -> line.put(ConsoleProtocol.BRIEF, "");
         }
         return FindingsJson.add(line, report);
     }
 
-    private ObjectNode vote(Notice.VoteCast vote) {
+    private ObjectNode voteJson(Notice.VoteCast vote) {
         return ofRun("vote", vote.plan(), vote.run(), 0, vote.counted() ? "counted" : "not-counted", vote.text())
                 .with("person", vote.person())
                 .with("counted", vote.counted())
                 .node();
     }
 
-    private ObjectNode step(Notice.StepChanged step) {
+    private ObjectNode stepJson(Notice.StepChanged step) {
         var mark = step.mark();
         return ofRun("step", step.plan(), step.run(), mark.step(), step.state().label(), step.text())
                 .with("way", mark.way().name().toLowerCase(Locale.ROOT))
                 .node();
     }
 
-    private List<ObjectNode> journal(Notice.HostLines output) {
+    private List<ObjectNode> journalJson(Notice.HostLines output) {
         return output.lines().stream()
                 .map(line -> ofRun(
                                 "journal",
@@ -125,25 +129,25 @@ record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
                 .toList();
     }
 
-    private ObjectNode report(String run, Report report) {
+    private ObjectNode reportJson(String run, Report report) {
         return report.verdict() == Report.Verdict.NONE
-                ? fields("answer", "", run, 0, "", report.text()).node()
-                : health(new Notice.HealthSeen(run, report.verdict() == Report.Verdict.HEALTHY, report.text()));
+                ? commonFields("answer", "", run, 0, "", report.text()).node()
+                : healthJson(new Notice.HealthSeen(run, report.verdict() == Report.Verdict.HEALTHY, report.text()));
     }
 
-    private ObjectNode health(Notice.HealthSeen health) {
-        return fields("health", "", health.run(), 0, health.healthy() ? "healthy" : "unhealthy", health.text())
+    private ObjectNode healthJson(Notice.HealthSeen health) {
+        return commonFields("health", "", health.run(), 0, health.healthy() ? "healthy" : "unhealthy", health.text())
                 .with("healthy", health.healthy())
                 .node();
     }
 
-    private Fields ofRun(String kind, String plan, RunId run, int step, String state, String text) {
-        return fields(kind, plan, run.value(), step, state, text);
+    private JsonBuilder ofRun(String kind, String plan, RunId run, int step, String state, String text) {
+        return commonFields(kind, plan, run.value(), step, state, text);
     }
 
     /// Returns the common fields. A field that a kind does not use is null, so all lines have the same shape.
-    Fields fields(String kind, String plan, String run, int step, String state, String text) {
-        return new Fields(Wire.object())
+    JsonBuilder commonFields(String kind, String plan, String run, int step, String state, String text) {
+        return new JsonBuilder(ConsoleProtocol.newObject())
                 .with("at", at.toString())
                 .with("kind", kind)
                 .with("room", place.room())

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 final class SendQueue {
     static final int MOST_WAITING = 10_000;
 
-    private static final Duration FAREWELL = Duration.ofSeconds(10);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
     private static final String END = "";
     private static final Logger LOG = LoggerFactory.getLogger(SendQueue.class);
 
@@ -27,7 +27,7 @@ final class SendQueue {
     SendQueue(SocketChannel channel, String tooSlow) {
         this.channel = channel;
         this.tooSlow = tooSlow;
-        this.writer = Thread.ofVirtual().name("console-writer").unstarted(this::write);
+        this.writer = Thread.ofVirtual().name("console-writer").unstarted(this::writeLoop);
     }
 
     void start() {
@@ -55,20 +55,20 @@ final class SendQueue {
         }
         closed = true;
         waiting.add(END);
-        Thread.ofVirtual().name("console-farewell").start(this::cutOff);
+        Thread.ofVirtual().name("console-farewell").start(this::closeAfterTimeout);
     }
 
     /// Waits until everything is written or the time is up.
-    void await(Duration atMost) throws InterruptedException {
+    void awaitWritten(Duration atMost) throws InterruptedException {
         if (!writer.join(atMost)) {
             LOG.debug("a client did not read its last lines in time");
         }
     }
 
-    private void write() {
+    private void writeLoop() {
         try (channel) {
             for (var line = waiting.take(); !line.equals(END); line = waiting.take()) {
-                Wire.writeLine(channel, line);
+                ConsoleProtocol.writeLine(channel, line);
             }
         } catch (IOException e) {
             LOG.debug("a client went away while it was written to", e);
@@ -77,9 +77,9 @@ final class SendQueue {
         }
     }
 
-    private void cutOff() {
+    private void closeAfterTimeout() {
         try {
-            await(FAREWELL);
+            awaitWritten(CLOSE_TIMEOUT);
             channel.close();
         } catch (IOException e) {
             LOG.debug("a connection was closed already", e);

@@ -27,7 +27,7 @@ final class ServerState {
     private final ConsoleChat.Settings settings;
     private final Function<String, List<String>> completion;
     private final Clock clock;
-    private final Map<String, Room> rooms = new ConcurrentHashMap<>();
+    private final Map<String, ConsoleRoom> rooms = new ConcurrentHashMap<>();
     private final long boot;
     private final AtomicLong lines;
     private final AtomicLong threads = new AtomicLong();
@@ -44,12 +44,12 @@ final class ServerState {
         this.lines = new AtomicLong(boot);
     }
 
-    Room room(String name) {
-        return rooms.computeIfAbsent(name, _ -> new Room(lines::incrementAndGet, settings.page()));
+    ConsoleRoom room(String name) {
+        return rooms.computeIfAbsent(name, _ -> new ConsoleRoom(lines::incrementAndGet, settings.page()));
     }
 
     /// Resolves a room name. `ops` means `console:ops`. The name is optional if there is only one room.
-    Optional<String> roomName(Optional<String> said) {
+    Optional<String> resolveRoom(Optional<String> said) {
         return said.map(name -> name.startsWith("console:") ? name : "console:" + name)
                 .or(() -> settings.rooms().size() == 1
                         ? Optional.of(settings.rooms().getFirst())
@@ -57,7 +57,7 @@ final class ServerState {
                 .filter(settings.rooms()::contains);
     }
 
-    String whichRoom(Optional<String> said) {
+    String roomChoiceHint(Optional<String> said) {
         var names = String.join(", ", settings.rooms());
         if (settings.rooms().isEmpty()) {
             return "No cluster's `rooms` in the configuration name a console room; add one, for example console:ops.";
@@ -66,11 +66,11 @@ final class ServerState {
                 + ".";
     }
 
-    boolean allowsSomebodyAs() {
+    boolean allowsImpersonation() {
         return settings.allowAs() != ConsoleChat.AllowAs.NOBODY;
     }
 
-    boolean allowsAs(Peer peer) {
+    boolean mayImpersonate(SocketPeer peer) {
         return switch (settings.allowAs()) {
             case NOBODY -> false;
             case ROOT -> peer.root();
@@ -79,7 +79,7 @@ final class ServerState {
     }
 
     /// Asks the file, because Java's own user name is `?` under a user ID without a name, as in many containers.
-    private boolean ownsSocket(Peer peer) {
+    private boolean ownsSocket(SocketPeer peer) {
         try {
             return Files.getOwner(settings.socket()).getName().equals(peer.user());
         } catch (IOException _) {
@@ -87,7 +87,7 @@ final class ServerState {
         }
     }
 
-    String login(String personOrLogin) {
+    String loginOf(String personOrLogin) {
         return settings.logins().apply(personOrLogin);
     }
 
@@ -96,41 +96,42 @@ final class ServerState {
         return SECOND.format(clock.now()) + "-" + mark + "-" + threads.incrementAndGet();
     }
 
-    String welcome(String room, String who) {
-        var welcome = Wire.object().put("room", room).put("who", who).put("boot", boot);
-        return Wire.line(Wire.object().set("welcome", welcome));
+    String welcomeLine(String room, String who) {
+        var welcome =
+                ConsoleProtocol.newObject().put("room", room).put("who", who).put("boot", boot);
+        return ConsoleProtocol.toLine(ConsoleProtocol.newObject().set("welcome", welcome));
     }
 
-    String acknowledgement(String thread) {
-        return Wire.line(Wire.object().put("heard", thread));
+    String ackLine(String thread) {
+        return ConsoleProtocol.toLine(ConsoleProtocol.newObject().put("heard", thread));
     }
 
-    String candidates(String typed) {
-        var line = Wire.object();
+    String candidatesLine(String typed) {
+        var line = ConsoleProtocol.newObject();
         completion.apply(typed).forEach(line.putArray("candidates")::add);
-        return Wire.line(line);
+        return ConsoleProtocol.toLine(line);
     }
 
-    ObjectNode said(Place place, String who, String text) {
+    ObjectNode relayedLine(Place place, String who, String text) {
         return new NoticeJson(clock.now(), place)
-                .fields("said", "", "", 0, "", text)
+                .commonFields("said", "", "", 0, "", text)
                 .with("who", who)
                 .node();
     }
 
-    String answer(Place place, String text) {
-        return Wire.line(new NoticeJson(clock.now(), place)
-                .fields("answer", "", "", 0, "", text)
+    String answerLine(Place place, String text) {
+        return ConsoleProtocol.toLine(new NoticeJson(clock.now(), place)
+                .commonFields("answer", "", "", 0, "", text)
                 .node());
     }
 
-    String error(String text) {
-        return Wire.line(new NoticeJson(clock.now(), new Place("", "")).error(text));
+    String errorLine(String text) {
+        return ConsoleProtocol.toLine(new NoticeJson(clock.now(), new Place("", "")).errorJson(text));
     }
 
-    String broken(Place place) {
-        return Wire.line(new NoticeJson(clock.now(), place)
-                .error("That was not taken because of a fault of mine, and nothing was done. The bot's log has the"
+    String internalErrorLine(Place place) {
+        return ConsoleProtocol.toLine(new NoticeJson(clock.now(), place)
+                .errorJson("That was not taken because of a fault of mine, and nothing was done. The bot's log has the"
                         + " trace; ask `status` and say it again."));
     }
 }

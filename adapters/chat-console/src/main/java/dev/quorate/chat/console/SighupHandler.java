@@ -14,13 +14,13 @@ public final class SighupHandler {
     private SighupHandler() {}
 
     /// Returns false if the signal will not reach the handler.
-    public static boolean calls(Runnable handler) {
+    public static boolean install(Runnable handler) {
         return isInstalled(Signals.register("HUP", handler))
                 || (stopIgnoring() && isInstalled(Signals.register("HUP", handler)));
     }
 
-    /// Java installs no handler while the signal is ignored, as it is under nohup. It then returns SIG_IGN, whose class
-    /// is not ours to name. JLine returns null for any other failure.
+    /// Java installs no handler while the signal is ignored, as it is under nohup. It then returns SIG_IGN, whose
+    /// class is not ours to name. JLine returns null for any other failure.
     private static boolean isInstalled(@Nullable Object previous) {
         return previous != null && !previous.toString().equals("SIG_IGN");
     }

@@ -41,8 +41,8 @@ final class SocketFile {
         }
         try {
             makeDirectory(socket);
-            clear(socket);
-            return open(socket);
+            removeStaleSocket(socket);
+            return bind(socket);
         } catch (IOException e) {
             throw new CannotListen(
                     "I cannot open a socket at " + socket
@@ -53,21 +53,21 @@ final class SocketFile {
 
     /// Creates the directory, then opens it to its group, because a umask may prevent that at creation.
     private static void makeDirectory(Path socket) throws IOException {
-        var directory = directory(socket);
+        var directory = directoryOf(socket);
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-x---"));
         }
     }
 
-    private static void clear(Path socket) throws IOException, CannotListen {
+    private static void removeStaleSocket(Path socket) throws IOException, CannotListen {
         if (!Files.exists(socket, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
         if (!isSocket(socket)) {
             throw new CannotListen(socket + " exists and is not a socket; move it away or name another path.");
         }
-        if (answers(socket)) {
+        if (isListening(socket)) {
             throw new CannotListen("Another bot listens at " + socket + "; stop it first, or name another path.");
         }
         Files.delete(socket);
@@ -79,7 +79,7 @@ final class SocketFile {
     }
 
     /// Checks whether a bot listens. Only a refused connection proves that none does; a permission error does not.
-    private static boolean answers(Path socket) throws IOException {
+    private static boolean isListening(Path socket) throws IOException {
         try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             return true;
         } catch (ConnectException e) {
@@ -87,11 +87,11 @@ final class SocketFile {
         }
     }
 
-    private static ServerSocketChannel open(Path socket) throws IOException {
+    private static ServerSocketChannel bind(Path socket) throws IOException {
         var channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             channel.bind(UnixDomainSocketAddress.of(socket));
-            restrict(socket);
+            restrictAccess(socket);
             return channel;
         } catch (IOException e) {
             channel.close();
@@ -99,15 +99,15 @@ final class SocketFile {
         }
     }
 
-    private static void restrict(Path socket) throws IOException {
+    private static void restrictAccess(Path socket) throws IOException {
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
-        takeGroup(socket);
+        adoptDirectoryGroup(socket);
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
     }
 
     /// Gives the socket the directory's group. If we are not in that group, the socket keeps ours, which is stricter.
-    private static void takeGroup(Path socket) throws IOException {
-        var group = Files.readAttributes(directory(socket), PosixFileAttributes.class)
+    private static void adoptDirectoryGroup(Path socket) throws IOException {
+        var group = Files.readAttributes(directoryOf(socket), PosixFileAttributes.class)
                 .group();
         var attributes = Files.getFileAttributeView(socket, PosixFileAttributeView.class);
         try {
@@ -120,7 +120,7 @@ final class SocketFile {
         }
     }
 
-    private static Path directory(Path socket) {
+    private static Path directoryOf(Path socket) {
         return Objects.requireNonNull(socket.toAbsolutePath().getParent(), "a socket is in a directory");
     }
 }

@@ -27,7 +27,7 @@ final class SystemCalls {
 
     private static final AddressLayout BEGINS_WITH_TEXT = ValueLayout.ADDRESS.withTargetLayout(TEXT);
 
-    private static final MethodHandle GETSOCKOPT = find(
+    private static final MethodHandle GETSOCKOPT = findFunction(
             "getsockopt",
             FunctionDescriptor.of(
                     ValueLayout.JAVA_INT,
@@ -37,17 +37,17 @@ final class SystemCalls {
                     ValueLayout.ADDRESS,
                     ValueLayout.ADDRESS));
     private static final MethodHandle GETPWUID =
-            find("getpwuid", FunctionDescriptor.of(BEGINS_WITH_TEXT, ValueLayout.JAVA_INT));
+            findFunction("getpwuid", FunctionDescriptor.of(BEGINS_WITH_TEXT, ValueLayout.JAVA_INT));
 
     private SystemCalls() {}
 
-    private static MethodHandle find(String name, FunctionDescriptor shape) {
+    private static MethodHandle findFunction(String name, FunctionDescriptor shape) {
         var linker = Linker.nativeLinker();
         return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), shape);
     }
 
     /// Returns the ID of the process that is connected to this file descriptor.
-    static OptionalLong peer(int file) {
+    static OptionalLong peerPid(int file) {
         try (var memory = Arena.ofConfined()) {
             var answer = memory.allocate(UCRED_BYTES, Integer.BYTES);
             var length = memory.allocateFrom(ValueLayout.JAVA_INT, UCRED_BYTES);

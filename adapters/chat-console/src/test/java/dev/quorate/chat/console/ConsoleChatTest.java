@@ -115,7 +115,7 @@ final class ConsoleChatTest {
 
     @Test
     void with_allow_as_root_speaks_as_anybody_and_the_others_see_who_it_was() throws Exception {
-        try (var drill = new ConsoleFixture(directory.resolve("drill.sock"), true, _ -> new Peer("root", true));
+        try (var drill = new ConsoleFixture(directory.resolve("drill.sock"), true, _ -> new SocketPeer("root", true));
                 var rawClient = drill.rawClient();
                 var other = drill.rawClient().in("ops")) {
             rawClient.send("{\"room\":\"ops\",\"as\":\"alice\"}").send("{\"say\":\"approve 7f3a\"}");
@@ -126,7 +126,7 @@ final class ConsoleChatTest {
 
     @Test
     void whoever_is_somebody_else_by_sudo_is_named_with_their_own_login() throws Exception {
-        Peer.Source sudo = _ -> new Peer("bob", false, Optional.of("alice"));
+        SocketPeer.Source sudo = _ -> new SocketPeer("bob", false, Optional.of("alice"));
         try (var chat = new ConsoleFixture(directory.resolve("sudo.sock"), false, sudo);
                 var rawClient = chat.rawClient().in("ops");
                 var other = chat.rawClient().in("ops")) {
@@ -138,7 +138,8 @@ final class ConsoleChatTest {
 
     @Test
     void with_allow_as_only_root_speaks_as_anybody() throws Exception {
-        try (var drill = new ConsoleFixture(directory.resolve("drill.sock"), true, _ -> new Peer("mallory", false));
+        try (var drill = new ConsoleFixture(
+                        directory.resolve("drill.sock"), true, _ -> new SocketPeer("mallory", false));
                 var rawClient = drill.rawClient()) {
             rawClient.send("{\"room\":\"ops\",\"as\":\"alice\"}");
             assertThat(rawClient.text()).contains("only root may, and you are mallory");
@@ -219,7 +220,7 @@ final class ConsoleChatTest {
     @Test
     void a_line_that_is_too_long_is_skipped_and_the_next_one_handled() throws Exception {
         try (var rawClient = fixture.rawClient().in("ops")) {
-            rawClient.send("{\"say\":\"" + "x".repeat(Wire.LONGEST_REQUEST) + "\"}");
+            rawClient.send("{\"say\":\"" + "x".repeat(ConsoleProtocol.LONGEST_REQUEST) + "\"}");
             assertThat(rawClient.text()).contains("longer than 65536 bytes");
             rawClient.send("{\"say\":\"" + "x".repeat(5000) + "\"}");
             assertThat(rawClient.text()).contains("1 to 4000 characters").contains("5000");
@@ -231,13 +232,15 @@ final class ConsoleChatTest {
     @Test
     void whoever_comes_later_reads_the_last_lines_and_every_open_card() throws Exception {
         fixture.tell("console:ops", Samples.card(RunState.WAITING));
-        for (var number = 0; number < 2 * Room.BACKLOG; number++) {
+        for (var number = 0; number < 2 * ConsoleRoom.BACKLOG; number++) {
             fixture.tell("console:ops", new Notice.Answered("line " + number));
         }
         fixture.tell("console:ops", new Notice.Answered("mark"));
         try (var rawClient = fixture.rawClient().in("ops")) {
             assertThat(rawClient.next().path("kind").asText()).isEqualTo("plan");
-            assertThat(rawClient.textsUpTo("mark")).hasSize(Room.BACKLOG - 1).startsWith("line 501");
+            assertThat(rawClient.textsUpTo("mark"))
+                    .hasSize(ConsoleRoom.BACKLOG - 1)
+                    .startsWith("line 501");
         }
     }
 
@@ -245,7 +248,7 @@ final class ConsoleChatTest {
     void a_card_that_is_over_is_not_shown_to_those_who_come_later() throws Exception {
         fixture.tell("console:ops", Samples.card(RunState.WAITING));
         fixture.tell("console:ops", Samples.card(RunState.DENIED));
-        for (var number = 0; number < Room.BACKLOG; number++) {
+        for (var number = 0; number < ConsoleRoom.BACKLOG; number++) {
             fixture.tell("console:ops", new Notice.Answered("line " + number));
         }
         try (var rawClient = fixture.rawClient().in("ops")) {
@@ -267,7 +270,7 @@ final class ConsoleChatTest {
             assertThat(rawClient.text()).isEqualTo("two");
         }
         fixture.close();
-        try (var again = new ConsoleFixture(socket, false, Peer::byKernel, Samples.AT.plusSeconds(5));
+        try (var again = new ConsoleFixture(socket, false, SocketPeer::fromKernel, Samples.AT.plusSeconds(5));
                 var rawClient = again.rawClient()) {
             again.tell("console:ops", new Notice.Answered("three"));
             rawClient.send("{\"room\":\"ops\",\"after\":" + seen + "}");
@@ -286,7 +289,7 @@ final class ConsoleChatTest {
             fixture.tell("console:dev", new Notice.Answered("meanwhile"));
             assertThat(quick.text()).isEqualTo("meanwhile");
             var last = "";
-            for (var read = slow.read(); read instanceof LineInput.Line(var text); read = slow.read()) {
+            for (var read = slow.read(); read instanceof BoundedLineReader.Line(var text); read = slow.read()) {
                 last = text;
             }
             assertThat(last).contains("\"kind\":\"error\"").contains("You read too slowly: 10000 lines");
@@ -324,7 +327,7 @@ final class ConsoleChatTest {
             }
             fixture.close();
             assertThat(rawClient.textsUpTo("line 99")).hasSize(99);
-            assertThat(rawClient.read()).isInstanceOf(LineInput.End.class);
+            assertThat(rawClient.read()).isInstanceOf(BoundedLineReader.End.class);
             assertThat(socket).doesNotExist();
         }
     }

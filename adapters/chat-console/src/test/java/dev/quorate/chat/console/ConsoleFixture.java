@@ -18,17 +18,17 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// A bot behind a socket, with a scripted engine. `on` sets the answer to a line, posted in the same place.
-final class ConsoleFixture implements AutoCloseable, MessageHandler {
-    final ConsoleChat chat;
-    final BlockingQueue<IncomingMessage> heard = new LinkedBlockingQueue<>();
+public final class ConsoleFixture implements AutoCloseable, MessageHandler {
+    public final ConsoleChat chat;
+    public final BlockingQueue<IncomingMessage> heard = new LinkedBlockingQueue<>();
     private final Path socket;
     private final Map<String, BiConsumer<ConsoleChat, Place>> answers = new ConcurrentHashMap<>();
 
-    ConsoleFixture(Path socket, boolean allowAs, Peer.Source peers) throws CannotListen {
+    ConsoleFixture(Path socket, boolean allowAs, SocketPeer.Source peers) throws CannotListen {
         this(socket, allowAs, peers, Samples.AT);
     }
 
-    ConsoleFixture(Path socket, boolean allowAs, Peer.Source peers, Instant now) throws CannotListen {
+    public ConsoleFixture(Path socket, boolean allowAs, SocketPeer.Source peers, Instant now) throws CannotListen {
         this.socket = socket;
         this.chat = new ConsoleChat(
                 new ConsoleChat.Settings(
@@ -44,16 +44,16 @@ final class ConsoleFixture implements AutoCloseable, MessageHandler {
         chat.listen(this);
     }
 
-    static ConsoleFixture at(Path socket) throws CannotListen {
-        return new ConsoleFixture(socket, false, Peer::byKernel);
+    public static ConsoleFixture at(Path socket) throws CannotListen {
+        return new ConsoleFixture(socket, false, SocketPeer::fromKernel);
     }
 
-    ConsoleFixture on(String said, BiConsumer<ConsoleChat, Place> answer) {
+    public ConsoleFixture on(String said, BiConsumer<ConsoleChat, Place> answer) {
         answers.put(said, answer);
         return this;
     }
 
-    ConsoleFixture on(String said, Notice... notices) {
+    public ConsoleFixture on(String said, Notice... notices) {
         return on(said, (to, place) -> List.of(notices).forEach(notice -> to.tell(place, notice)));
     }
 
@@ -64,15 +64,15 @@ final class ConsoleFixture implements AutoCloseable, MessageHandler {
         heard.add(incoming);
     }
 
-    IncomingMessage nextReceived() {
+    public IncomingMessage nextReceived() {
         return Await.next("something heard", heard);
     }
 
-    void tell(String room, Notice notice) {
+    public void tell(String room, Notice notice) {
         chat.tell(new Place(room, "elsewhere"), notice);
     }
 
-    RawClient rawClient() throws Exception {
+    public RawClient rawClient() throws Exception {
         return new RawClient(socket);
     }
 

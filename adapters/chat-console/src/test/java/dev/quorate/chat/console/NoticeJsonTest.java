@@ -93,13 +93,13 @@ final class NoticeJsonTest {
 
     private static List<ObjectNode> of(Notice notice) {
         var first = notice instanceof Notice.CardShown(var card) && card.state() == RunState.WAITING;
-        return new NoticeJson(Samples.AT, new Place("console:ops", "20261122-021140-1")).of(notice, first);
+        return new NoticeJson(Samples.AT, new Place("console:ops", "20261122-021140-1")).render(notice, first);
     }
 
     private static String json(Notice notice) throws IOException {
         var lines = of(notice);
         lines.forEach(NoticeJsonTest::hideWhatTheCoreSpecs);
-        var writer = Wire.JSON.writer(SerializationFeature.INDENT_OUTPUT);
+        var writer = ConsoleProtocol.JSON.writer(SerializationFeature.INDENT_OUTPUT);
         return writer.writeValueAsString(lines.size() == 1 ? lines.getFirst() : lines) + "\n";
     }
 

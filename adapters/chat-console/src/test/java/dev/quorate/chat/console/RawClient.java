@@ -16,16 +16,16 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /// A client that says exactly the bytes it is given and reads line by line, each with a deadline.
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
     private final SocketChannel channel;
-    private final LineInput input;
+    private final BoundedLineReader input;
 
     RawClient(Path socket) throws IOException {
         channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
-        input = new LineInput(channel, Wire.LONGEST_ANSWER);
+        input = new BoundedLineReader(channel, ConsoleProtocol.LONGEST_ANSWER);
     }
 
-    RawClient send(String line) throws IOException {
+    public RawClient send(String line) throws IOException {
         var bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
         while (bytes.hasRemaining()) {
             channel.write(bytes);
@@ -34,16 +34,16 @@ final class RawClient implements AutoCloseable {
     }
 
     /// Joins a room and reads the welcome.
-    RawClient in(String room) throws Exception {
+    public RawClient in(String room) throws Exception {
         send("{\"room\":\"" + room + "\"}");
         assertThat(next().path("welcome").path("room").asText()).isEqualTo("console:" + room);
         return this;
     }
 
-    JsonNode next() throws Exception {
+    public JsonNode next() throws Exception {
         return switch (read()) {
-            case LineInput.Line(var text) -> Wire.JSON.readTree(text);
-            case LineInput.TooLong _, LineInput.End _ -> throw new AssertionError("the bot hung up");
+            case BoundedLineReader.Line(var text) -> ConsoleProtocol.JSON.readTree(text);
+            case BoundedLineReader.TooLong _, BoundedLineReader.End _ -> throw new AssertionError("the bot hung up");
         };
     }
 
@@ -60,7 +60,7 @@ final class RawClient implements AutoCloseable {
         return next().path("text").asText();
     }
 
-    LineInput.Read read() throws Exception {
+    BoundedLineReader.ReadResult read() throws Exception {
         var reading = new FutureTask<>(input::next);
         Thread.ofVirtual().start(reading);
         return reading.get(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS);

@@ -36,21 +36,21 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// One of each notice, around the plan of the README: 10.0.1.2 of three is dead.
-final class Samples {
-    static final Instant AT = Instant.parse("2026-11-22T02:11:40Z");
-    static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
+public final class Samples {
+    public static final Instant AT = Instant.parse("2026-11-22T02:11:40Z");
+    public static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final MemberId DEAD = new MemberId(0x1609b5a3a078c227L);
     private static final Address HOST = new Address("10.0.1.2");
 
-    static final String PLAN = plan().digest().brief();
+    public static final String PLAN = plan().digest().brief();
 
     private Samples() {}
 
-    static Notice.CardShown card(RunState state, String... yes) {
+    public static Notice.CardShown card(RunState state, String... yes) {
         return card(RUN, state, yes);
     }
 
-    static Notice.CardShown card(RunId run, RunState state, String... yes) {
+    public static Notice.CardShown card(RunId run, RunState state, String... yes) {
         var votes = List.of(yes).stream().map(Samples::vote).toList();
         return new Notice.CardShown(new Card(
                 run,
@@ -65,20 +65,20 @@ final class Samples {
                 url(1, 2379)));
     }
 
-    static Notice previewed() {
+    public static Notice previewed() {
         return new Notice.PlanPreviewed(
                 card(new RunId("preview"), RunState.WAITING).card());
     }
 
-    static Notice changed(RunState state) {
+    public static Notice changed(RunState state) {
         return new Notice.RunChanged(RUN, PLAN, state, state.label() + ": plan " + PLAN);
     }
 
-    static Notice voted(String person, boolean counted) {
+    public static Notice voted(String person, boolean counted) {
         return new Notice.VoteCast(RUN, PLAN, person, counted, person + " said yes to " + PLAN + ".");
     }
 
-    static Notice step(int step, Notice.StepState state) {
+    public static Notice step(int step, Notice.StepState state) {
         return new Notice.StepChanged(RUN, PLAN, Mark.forward(step), state, state.label() + ": step " + step);
     }
 
@@ -86,16 +86,16 @@ final class Samples {
         return new Notice.HostSpill(journal(last), new Slice("run-1.log", 0, 300, 12, 0, "2c26b46b"));
     }
 
-    static Notice.HostLines journal(String... lines) {
+    public static Notice.HostLines journal(String... lines) {
         return new Notice.HostLines(RUN, PLAN, Mark.forward(1), HOST, "etcd2.service", List.of(lines));
     }
 
-    static Notice refused() {
+    public static Notice refused() {
         return new Notice.Refused(
                 new Refusal("I planned nothing.", "10.0.1.2 answers and votes.", "Ask `health` to see who is down."));
     }
 
-    static Notice health(boolean healthy) {
+    public static Notice health(boolean healthy) {
         return new Notice.HealthSeen("", healthy, healthy ? "healthy: 3 of 3 voters" : "unhealthy: 10.0.1.2 is down");
     }
 

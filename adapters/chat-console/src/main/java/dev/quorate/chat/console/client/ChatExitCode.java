@@ -1,7 +1,7 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 /// The exit codes of `quorate chat -c`.
-final class ExitCode {
+final class ChatExitCode {
     /// Done, healthy, or the question was answered.
     static final int GOOD = 0;
     /// Refused, denied, failed, expired, void, unhealthy.
@@ -13,5 +13,5 @@ final class ExitCode {
     /// Stopped, or cannot go on without a person.
     static final int PERSON = 4;
 
-    private ExitCode() {}
+    private ChatExitCode() {}
 }

@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import dev.quorate.core.notice.Notice;
 import java.io.PrintStream;
@@ -13,17 +13,17 @@ public record IncidentReader(ClientOptions options, PrintStream out) {
 
     /// Prints the room's first message of the watch at this stage, also one that was posted earlier. Returns false if
     /// there is none in time.
-    public boolean print(Notice.Incident.Stage stage, Duration within) throws InterruptedException {
+    public boolean awaitAndPrint(Notice.Incident.Stage stage, Duration within) throws InterruptedException {
         var found = new ArrayBlockingQueue<ChatLine>(1);
         Consumer<BotConnection.Event> listener = event -> {
-            if (event instanceof BotConnection.Told(var line)
+            if (event instanceof BotConnection.LineReceived(var line)
                     && line.kind().equals("incident")
                     && line.state().equalsIgnoreCase(stage.name())) {
                 var _ = found.offer(line);
             }
         };
         try (var _ = BotConnection.open(options, listener);
-                var printer = new Printer(options, out)) {
+                var printer = new ScriptPrinter(options, out)) {
             var line = Optional.ofNullable(found.poll(within.toMillis(), TimeUnit.MILLISECONDS));
             line.ifPresent(printer::print);
             return line.isPresent();

@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
 
 /// A room: who is in it, its last lines, and the cards that are open. Everybody in it gets every line, in
 /// one order.
-final class Room {
+final class ConsoleRoom {
     /// The number of recent lines that a client gets when it joins.
     static final int BACKLOG = 500;
 
@@ -30,29 +30,29 @@ final class Room {
     private final LongSupplier numbers;
     private final Optional<WebPageAddress> page;
     private final Deque<RoomLine> backlog = new ArrayDeque<>();
-    private final SequencedMap<RunId, Open> open = new LinkedHashMap<>();
+    private final SequencedMap<RunId, OpenCard> open = new LinkedHashMap<>();
     private final SequencedSet<RunId> shown = new LinkedHashSet<>();
     private final List<SendQueue> inside = new ArrayList<>();
 
     /// An open card and the line number of its first copy. It is serialized only for clients that join, because nobody
     /// else reads it and a whole plan is long.
-    private record Open(long number, CardJson card) {
+    private record OpenCard(long number, CardJson card) {
         String json() {
-            return RoomLine.of(number, card.plan()).json();
+            return RoomLine.of(number, card.toPlanJson()).json();
         }
     }
 
-    Room(LongSupplier numbers, Optional<WebPageAddress> page) {
+    ConsoleRoom(LongSupplier numbers, Optional<WebPageAddress> page) {
         this.page = page;
         this.numbers = numbers;
     }
 
-    synchronized void tell(Place place, Notice notice, Instant at) {
+    synchronized void postNotice(Place place, Notice notice, Instant at) {
         var json = new NoticeJson(at, place, page);
         var card = notice instanceof Notice.CardShown(var shownCard) ? Optional.of(shownCard) : Optional.<Card>empty();
-        var first = card.map(Card::run).filter(this::isNew).isPresent();
-        json.of(notice, first).forEach(this::post);
-        card.ifPresent(now -> keep(now, new CardJson(now, json)));
+        var first = card.map(Card::run).filter(this::markShown).isPresent();
+        json.render(notice, first).forEach(this::broadcast);
+        card.ifPresent(now -> trackOpenCard(now, new CardJson(now, json)));
     }
 
     /// Relays a client's message to the other clients. It is not kept: what matters comes back as a notice.
@@ -77,7 +77,7 @@ final class Room {
         inside.remove(sendQueue);
     }
 
-    private void post(ObjectNode line) {
+    private void broadcast(ObjectNode line) {
         var roomLine = RoomLine.of(numbers.getAsLong(), line);
         backlog.addLast(roomLine);
         if (backlog.size() > BACKLOG) {
@@ -86,7 +86,7 @@ final class Room {
         inside.forEach(sendQueue -> sendQueue.put(roomLine.json()));
     }
 
-    private boolean isNew(RunId run) {
+    private boolean markShown(RunId run) {
         var isNew = shown.add(run);
         if (shown.size() > MOST_SHOWN) {
             shown.removeFirst();
@@ -95,14 +95,14 @@ final class Room {
     }
 
     /// Keeps an open card's newest copy at the position of its first, so that a busy room still shows it.
-    private void keep(Card card, CardJson json) {
+    private void trackOpenCard(Card card, CardJson json) {
         if (card.state().isOver()) {
             open.remove(card.run());
             return;
         }
         var known = open.get(card.run());
         var number = known == null ? backlog.getLast().number() : known.number();
-        open.put(card.run(), new Open(number, json));
+        open.put(card.run(), new OpenCard(number, json));
         if (open.size() > MOST_OPEN) {
             open.pollFirstEntry();
         }

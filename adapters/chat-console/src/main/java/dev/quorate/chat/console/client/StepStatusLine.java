@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import dev.quorate.core.layout.CardSymbols;
 import dev.quorate.core.notice.TextEscaper;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Tracks the running step for the status line, which shows its seconds and its progress. Times come from
 /// System.nanoTime.
-final class RunningStep {
+final class StepStatusLine {
     private static final int MOST_RUNS = 100;
     private static final long NANOS_A_SECOND = 1_000_000_000L;
 
@@ -30,7 +30,7 @@ final class RunningStep {
                     plans.put(line.run(), line);
                 }
             }
-            case "step" -> step(line, now);
+            case "step" -> onStep(line, now);
             case "card" -> {
                 latest = line.text("text");
                 before = before.isEmpty() ? latest : before;
@@ -44,7 +44,7 @@ final class RunningStep {
         }
     }
 
-    private void step(ChatLine line, long now) {
+    private void onStep(ChatLine line, long now) {
         before = "";
         latest = "";
         switch (line.state()) {
@@ -59,7 +59,7 @@ final class RunningStep {
     }
 
     /// `[##--------] Take out 10.0.1.2, step 3 of 9: Remove the member, 12 s`; empty while nothing runs.
-    Optional<String> words(long now) {
+    Optional<String> statusText(long now) {
         var at = started;
         if (at == null) {
             return Optional.empty();
@@ -67,7 +67,7 @@ final class RunningStep {
         var seconds = (now - at.since()) / NANOS_A_SECOND;
         var plan = plans.get(at.run());
         if (plan == null) {
-            return Optional.of("step " + at.step() + ", " + seconds + " s" + news());
+            return Optional.of("step " + at.step() + ", " + seconds + " s" + progressSuffix());
         }
         var steps = plan.json().path("steps");
         var title =
@@ -76,11 +76,11 @@ final class RunningStep {
                 TextEscaper.escapeText(steps.path(at.step() - 1).path("phase").asText(""));
         return Optional.of("[" + CardSymbols.toAscii(CardSymbols.progressBar(at.step() - 1, steps.size())) + "] "
                 + phase + ", step " + at.step() + " of " + steps.size() + ": " + title + ", " + seconds + " s"
-                + news());
+                + progressSuffix());
     }
 
     /// Returns the card's text if it changed, without the plan and state at its start.
-    private String news() {
+    private String progressSuffix() {
         return latest.equals(before) ? "" : "; " + TextEscaper.escapeText(latest.substring(latest.indexOf(": ") + 2));
     }
 }

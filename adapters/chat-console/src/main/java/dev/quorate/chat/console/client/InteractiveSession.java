@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import dev.quorate.core.notice.TextEscaper;
 import java.io.IOException;
@@ -17,21 +17,22 @@ final class InteractiveSession {
     private static final Duration COMPLETION_TIMEOUT = Duration.ofMillis(500);
 
     private final ClientOptions options;
-    private final Prompt prompt;
-    private final Transcript transcript;
+    private final TerminalPrompt prompt;
+    private final TranscriptFormatter transcript;
     private final Thread typing = Thread.currentThread();
     private final CountDownLatch over = new CountDownLatch(1);
-    private final RunningStep step = new RunningStep();
+    private final StepStatusLine step = new StepStatusLine();
     private boolean welcomed;
     private volatile @Nullable Integer end;
 
     InteractiveSession(ClientOptions options, Terminal terminal, Duration completionTimeout) {
         this.options = options;
-        this.prompt = new Prompt(terminal, options.history(), completionTimeout);
-        this.transcript = new Transcript(new LineColors(options.color() && prompt.isAnsiTerminal()), options.journal());
+        this.prompt = new TerminalPrompt(terminal, options.history(), completionTimeout);
+        this.transcript =
+                new TranscriptFormatter(new LineColors(options.color() && prompt.isAnsiTerminal()), options.journal());
     }
 
-    static int onThisTerminal(ClientOptions options) throws BotUnreachable {
+    static int runOnTerminal(ClientOptions options) throws BotUnreachable {
         try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
             return new InteractiveSession(options, terminal, COMPLETION_TIMEOUT).run();
         } catch (IOException e) {
@@ -40,50 +41,50 @@ final class InteractiveSession {
     }
 
     int run() throws BotUnreachable {
-        try (var connection = BotConnection.open(options, this::on)) {
-            prompt.completeWith(connection::complete);
-            Thread.ofVirtual().name("console-seconds").start(this::countSeconds);
-            return talk(connection);
+        try (var connection = BotConnection.open(options, this::onEvent)) {
+            prompt.completeWith(connection::requestCompletion);
+            Thread.ofVirtual().name("console-seconds").start(this::updateStatusLoop);
+            return readCommands(connection);
         } finally {
             over.countDown();
             Thread.interrupted(); // Clears our own interrupt, if it came after the prompt had returned.
         }
     }
 
-    private int talk(BotConnection connection) {
+    private int readCommands(BotConnection connection) {
         while (true) {
             var ended = end;
             if (ended != null) {
                 return ended;
             }
             try {
-                prompt.read().filter(line -> !line.isBlank()).ifPresent(line -> connection.say(line.strip()));
+                prompt.read().filter(line -> !line.isBlank()).ifPresent(line -> connection.sendCommand(line.strip()));
             } catch (UserInterruptException e) {
                 // Either Ctrl-C cleared the line, or the session is ending and the loop will see that.
             } catch (EndOfFileException e) {
-                return Optional.ofNullable(end).orElse(ExitCode.GOOD);
+                return Optional.ofNullable(end).orElse(ChatExitCode.GOOD);
             }
         }
     }
 
-    private void on(BotConnection.Event event) {
+    private void onEvent(BotConnection.Event event) {
         switch (event) {
             case BotConnection.Welcome welcome -> greet(welcome);
-            case BotConnection.Heard _ -> {}
-            case BotConnection.Told(var line) -> told(line);
-            case BotConnection.Candidates(var lines) -> prompt.offer(lines);
-            case BotConnection.Lost _ ->
-                tell("The bot went away; waiting " + options.reconnectTimeout().toSeconds()
-                        + " s for it to come back.");
-            case BotConnection.GaveUp _ -> {
-                tell("The bot did not come back. Start it with `quorate serve --config FILE`; it knows its runs.");
-                leave(ExitCode.TIME);
+            case BotConnection.Acknowledged _ -> {}
+            case BotConnection.LineReceived(var line) -> onLine(line);
+            case BotConnection.Candidates(var lines) -> prompt.offerCompletions(lines);
+            case BotConnection.Disconnected _ ->
+                printNote("The bot went away; waiting "
+                        + options.reconnectTimeout().toSeconds() + " s for it to come back.");
+            case BotConnection.ReconnectFailed _ -> {
+                printNote("The bot did not come back. Start it with `quorate serve --config FILE`; it knows its runs.");
+                exitWith(ChatExitCode.TIME);
             }
         }
     }
 
     private void greet(BotConnection.Welcome welcome) {
-        tell(
+        printNote(
                 welcomed
                         ? "The bot is back."
                         : "You are " + welcome.who() + " in " + welcome.room()
@@ -91,30 +92,30 @@ final class InteractiveSession {
         welcomed = true;
     }
 
-    private void told(ChatLine line) {
+    private void onLine(ChatLine line) {
         synchronized (step) {
             step.accept(line, System.nanoTime());
         }
-        transcript.of(line).forEach(prompt::print);
+        transcript.format(line).forEach(prompt::print);
         if (!welcomed && line.kind().equals("error")) {
-            leave(ExitCode.USAGE);
+            exitWith(ChatExitCode.USAGE);
         }
     }
 
-    private void tell(String text) {
+    private void printNote(String text) {
         prompt.print("-- " + TextEscaper.escapeText(text));
     }
 
-    private void leave(int code) {
+    private void exitWith(int code) {
         end = code;
         typing.interrupt();
     }
 
-    private void countSeconds() {
+    private void updateStatusLoop() {
         try {
             while (!over.await(1, TimeUnit.SECONDS)) {
                 synchronized (step) {
-                    prompt.status(step.words(System.nanoTime()));
+                    prompt.setStatus(step.statusText(System.nanoTime()));
                 }
             }
         } catch (InterruptedException e) {

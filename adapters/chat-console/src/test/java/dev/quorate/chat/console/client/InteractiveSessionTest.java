@@ -1,7 +1,9 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.chat.console.ConsoleFixture;
+import dev.quorate.chat.console.Samples;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;

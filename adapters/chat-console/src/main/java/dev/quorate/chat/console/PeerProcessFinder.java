@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 /// Finds the process at the other end of a socket. Java exposes the peer's user, but neither its process ID nor the
 /// socket's file descriptor. The kernel lists the sockets accepted at a path, so accepting one at a time identifies
 /// the new one.
-final class PeerProcess {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerProcess.class);
+final class PeerProcessFinder {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerProcessFinder.class);
     private static final Path OUR_FILES = Path.of("/proc/self/fd");
     private static final Path UNIX_SOCKETS = Path.of("/proc/net/unix");
 
@@ -26,19 +26,20 @@ final class PeerProcess {
     private final Path socket;
     private Set<String> known = Set.of();
 
-    PeerProcess(Path socket) {
+    PeerProcessFinder(Path socket) {
         this.socket = socket;
     }
 
     /// Returns the process of the connection that was accepted last; empty if it is unknown.
-    synchronized OptionalLong accepted() {
+    synchronized OptionalLong findLastAccepted() {
         try {
-            var now = inodes();
+            var now = readInodes();
             var before = known;
             known = now;
             var added = now.stream().filter(inode -> !before.contains(inode)).toList();
-            var file = added.size() == 1 ? file("socket:[" + added.getFirst() + "]") : Optional.<Integer>empty();
-            return file.isPresent() ? SystemCalls.peer(file.get()) : OptionalLong.empty();
+            var file =
+                    added.size() == 1 ? findDescriptor("socket:[" + added.getFirst() + "]") : Optional.<Integer>empty();
+            return file.isPresent() ? SystemCalls.peerPid(file.get()) : OptionalLong.empty();
         } catch (IOException | RuntimeException e) {
             LOG.debug("nobody knows which process is at the other end", e);
             return OptionalLong.empty();
@@ -46,7 +47,7 @@ final class PeerProcess {
     }
 
     /// Returns the inodes of the accepted ends at our path.
-    private Set<String> inodes() throws IOException {
+    private Set<String> readInodes() throws IOException {
         var inodes = new HashSet<String>();
         for (var line : Files.readAllLines(UNIX_SOCKETS)) {
             var columns = line.strip().split(" +", 8);
@@ -60,7 +61,7 @@ final class PeerProcess {
         return inodes;
     }
 
-    private static Optional<Integer> file(String target) throws IOException {
+    private static Optional<Integer> findDescriptor(String target) throws IOException {
         try (var files = Files.newDirectoryStream(OUR_FILES)) {
             for (var file : files) {
                 if (Files.isSymbolicLink(file) && isLinkTo(file, target)) {

@@ -17,21 +17,21 @@ import java.util.stream.Stream;
 /// login: every container and every service descends from it.
 ///
 /// - `processes`: `/proc`
-record FirstLogin(Path processes) {
+record OriginalLoginFinder(Path processes) {
     private static final String NOBODY = "4294967295";
     private static final String ROOT = "0";
     private static final int MOST_ANCESTORS = 100;
     private static final String SUDO = "SUDO_UID=";
 
     /// Returns the login name, or the user ID if the user has no name.
-    Optional<String> of(long process) {
+    Optional<String> find(long process) {
         var folder = processes.resolve(String.valueOf(process));
         return read(folder.resolve("loginuid"))
                 .map(String::strip)
                 .filter(user -> !user.equals(NOBODY))
                 .or(() -> Stream.concat(
-                                ancestors(folder).reversed().stream(),
-                                read(folder.resolve("environ")).flatMap(FirstLogin::bySudo).stream())
+                                ancestorUids(folder).reversed().stream(),
+                                read(folder.resolve("environ")).flatMap(OriginalLoginFinder::findSudoUid).stream())
                         .filter(user -> !user.equals(ROOT))
                         .findFirst())
                 .filter(user -> user.matches("[0-9]{1,10}"))
@@ -39,25 +39,25 @@ record FirstLogin(Path processes) {
     }
 
     /// Returns the real user IDs of the parent, of its parent, and so on.
-    private List<String> ancestors(Path process) {
+    private List<String> ancestorUids(Path process) {
         var users = new ArrayList<String>();
-        var parent = status(process, "PPid").map(processes::resolve);
+        var parent = readStatusField(process, "PPid").map(processes::resolve);
         while (parent.isPresent() && users.size() < MOST_ANCESTORS) {
-            users.add(status(parent.get(), "Uid").orElse(ROOT));
-            parent = status(parent.get(), "PPid").map(processes::resolve);
+            users.add(readStatusField(parent.get(), "Uid").orElse(ROOT));
+            parent = readStatusField(parent.get(), "PPid").map(processes::resolve);
         }
         return users;
     }
 
     /// Returns the first number in a line of the file `status`.
-    private static Optional<String> status(Path process, String name) {
+    private static Optional<String> readStatusField(Path process, String name) {
         var line = Pattern.compile("^" + name + ":\\s+(\\d+)", Pattern.MULTILINE | Pattern.UNIX_LINES);
         return read(process.resolve("status"))
                 .flatMap(text -> line.matcher(text).results().findFirst())
                 .map(found -> found.group(1));
     }
 
-    private static Optional<String> bySudo(String environment) {
+    private static Optional<String> findSudoUid(String environment) {
         return Arrays.stream(environment.split("\0", -1))
                 .filter(line -> line.startsWith(SUDO))
                 .map(line -> line.substring(SUDO.length()))

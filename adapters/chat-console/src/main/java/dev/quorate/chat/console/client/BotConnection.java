@@ -1,6 +1,8 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.chat.console.BoundedLineReader;
+import dev.quorate.chat.console.ConsoleProtocol;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -14,7 +16,7 @@ import java.util.function.Consumer;
 /// tries to reconnect for the options' `reconnectTimeout` and resumes after the last line received.
 final class BotConnection implements AutoCloseable {
     private static final int RETRY_MILLIS = 300;
-    private static final Duration FAREWELL = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     /// Something that happened on the connection.
     sealed interface Event {}
@@ -23,15 +25,15 @@ final class BotConnection implements AutoCloseable {
     record Welcome(String room, String who, long boot) implements Event {}
 
     /// The bot received our message and put it into this thread.
-    record Heard(String thread) implements Event {}
+    record Acknowledged(String thread) implements Event {}
 
-    record Told(ChatLine line) implements Event {}
+    record LineReceived(ChatLine line) implements Event {}
 
     record Candidates(List<String> lines) implements Event {}
 
-    record Lost() implements Event {}
+    record Disconnected() implements Event {}
 
-    record GaveUp() implements Event {}
+    record ReconnectFailed() implements Event {}
 
     private final ClientOptions options;
     private final Consumer<Event> events;
@@ -53,7 +55,7 @@ final class BotConnection implements AutoCloseable {
     static BotConnection open(ClientOptions options, Consumer<Event> events) throws BotUnreachable {
         try {
             var connection = new BotConnection(options, events, connect(options));
-            connection.hello();
+            connection.sendHello();
             connection.listener.start();
             return connection;
         } catch (IOException e) {
@@ -61,12 +63,12 @@ final class BotConnection implements AutoCloseable {
         }
     }
 
-    void say(String text) {
-        sendOrLose(Wire.line(Wire.object().put("say", text)));
+    void sendCommand(String text) {
+        sendOrDisconnect(ConsoleProtocol.toLine(ConsoleProtocol.newObject().put("say", text)));
     }
 
-    void complete(String typed) {
-        sendOrLose(Wire.line(Wire.object().put("complete", typed)));
+    void requestCompletion(String typed) {
+        sendOrDisconnect(ConsoleProtocol.toLine(ConsoleProtocol.newObject().put("complete", typed)));
     }
 
     @Override
@@ -74,7 +76,7 @@ final class BotConnection implements AutoCloseable {
         closing.countDown();
         disconnect();
         try {
-            listener.join(FAREWELL);
+            listener.join(CLOSE_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -84,22 +86,22 @@ final class BotConnection implements AutoCloseable {
         return SocketChannel.open(UnixDomainSocketAddress.of(options.socket()));
     }
 
-    private void hello() throws IOException {
-        var hello = Wire.object();
+    private void sendHello() throws IOException {
+        var hello = ConsoleProtocol.newObject();
         options.room().ifPresent(room -> hello.put("room", room));
         options.as().ifPresent(as -> hello.put("as", as));
         if (lastSeen > 0) {
             hello.put("after", lastSeen);
         }
-        send(Wire.line(hello));
+        send(ConsoleProtocol.toLine(hello));
     }
 
     private synchronized void send(String line) throws IOException {
-        Wire.writeLine(channel, line);
+        ConsoleProtocol.writeLine(channel, line);
     }
 
     /// Sends a line without retrying. The reading thread notices a broken connection and reports it.
-    private void sendOrLose(String line) {
+    private void sendOrDisconnect(String line) {
         try {
             send(line);
         } catch (IOException e) {
@@ -118,20 +120,20 @@ final class BotConnection implements AutoCloseable {
     private void listen() {
         try {
             do {
-                read();
+                readLines();
                 disconnect();
-            } while (again());
+            } while (reconnect());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void read() {
-        var input = new LineInput(channel, Wire.LONGEST_ANSWER);
+    private void readLines() {
+        var input = new BoundedLineReader(channel, ConsoleProtocol.LONGEST_ANSWER);
         try {
-            for (var read = input.next(); !(read instanceof LineInput.End); read = input.next()) {
-                if (read instanceof LineInput.Line(var text)) {
-                    dispatch(Wire.JSON.readTree(text));
+            for (var read = input.next(); !(read instanceof BoundedLineReader.End); read = input.next()) {
+                if (read instanceof BoundedLineReader.Line(var text)) {
+                    dispatch(ConsoleProtocol.JSON.readTree(text));
                 }
             }
         } catch (IOException e) {
@@ -148,42 +150,42 @@ final class BotConnection implements AutoCloseable {
                     welcome.path("who").asText(),
                     welcome.path("boot").asLong()));
         } else if (json.has("heard")) {
-            events.accept(new Heard(json.path("heard").asText()));
+            events.accept(new Acknowledged(json.path("heard").asText()));
         } else if (json.has("candidates")) {
             var lines = json.path("candidates").valueStream().map(JsonNode::asText);
             events.accept(new Candidates(lines.toList()));
         } else {
             var line = new ChatLine(json);
             lastSeen = Math.max(lastSeen, line.number());
-            events.accept(new Told(line));
+            events.accept(new LineReceived(line));
         }
     }
 
     /// Tries to reconnect and returns whether that succeeded.
-    private boolean again() throws InterruptedException {
+    private boolean reconnect() throws InterruptedException {
         if (closing.getCount() == 0) {
             return false;
         }
         if (deadline == Long.MAX_VALUE) {
             deadline = System.nanoTime() + options.reconnectTimeout().toNanos();
-            events.accept(new Lost());
+            events.accept(new Disconnected());
         }
         while (System.nanoTime() - deadline < 0) {
             if (closing.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
                 return false;
             }
-            if (reconnected()) {
+            if (tryConnect()) {
                 return true;
             }
         }
-        events.accept(new GaveUp());
+        events.accept(new ReconnectFailed());
         return false;
     }
 
-    private boolean reconnected() {
+    private boolean tryConnect() {
         try {
             channel = connect(options);
-            hello();
+            sendHello();
             return true;
         } catch (IOException e) {
             return false;

@@ -1,5 +1,6 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
+import dev.quorate.chat.console.ConsoleFixture;
 import dev.quorate.contract.ChatContract;
 import dev.quorate.core.port.ChatPort;
 import java.nio.file.Path;
@@ -34,12 +35,12 @@ final class ConsoleChatContractTest extends ChatContract {
     /// Completion is answered after the backlog, so its answer marks the end.
     @Override
     protected List<String> lines(String room) {
-        var transcript = new Transcript(new LineColors(false), false);
+        var transcript = new TranscriptFormatter(new LineColors(false), false);
         var lines = new ArrayList<String>();
         try (var rawClient = fixture.rawClient().in(room.substring(room.indexOf(':') + 1))) {
             rawClient.send("{\"complete\":\"\"}");
             for (var json = rawClient.next(); !json.has("candidates"); json = rawClient.next()) {
-                lines.addAll(transcript.of(new ChatLine(json)));
+                lines.addAll(transcript.format(new ChatLine(json)));
             }
         } catch (Exception e) {
             throw new AssertionError(e);

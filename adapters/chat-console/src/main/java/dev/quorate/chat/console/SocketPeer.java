@@ -13,37 +13,39 @@ import jdk.net.ExtendedSocketOptions;
 /// if there is no name.
 ///
 /// - `login`: the original login before `sudo` or `su`; empty if it is the same user or unknown
-record Peer(String user, boolean root, Optional<String> login) {
+public record SocketPeer(String user, boolean root, Optional<String> login) {
     /// Creates a peer that logged in as this user, as far as is known.
-    Peer(String user, boolean root) {
+    SocketPeer(String user, boolean root) {
         this(user, root, Optional.empty());
     }
 
     /// Identifies the peer of a socket. Tests use it to connect as other users.
-    interface Source {
-        Peer of(SocketChannel channel) throws IOException;
+    public interface Source {
+        SocketPeer of(SocketChannel channel) throws IOException;
     }
 
     /// Asks the kernel for the peer. Root is compared as a principal, which on Unix means by user ID. So a directory
     /// service account that is merely named root does not count.
-    static Peer byKernel(SocketChannel channel) throws IOException {
+    public static SocketPeer fromKernel(SocketChannel channel) throws IOException {
         var user = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
         var root = FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName("root");
-        return new Peer(user.getName(), user.equals(root));
+        return new SocketPeer(user.getName(), user.equals(root));
     }
 
     /// Returns this peer with the original login of the process at the other end, if that is known.
-    Peer in(OptionalLong process) {
+    SocketPeer withLoginOf(OptionalLong process) {
         return process.isEmpty()
                 ? this
-                : new Peer(
+                : new SocketPeer(
                         user,
                         root,
-                        new FirstLogin(Path.of("/proc")).of(process.getAsLong()).filter(name -> !name.equals(user)));
+                        new OriginalLoginFinder(Path.of("/proc"))
+                                .find(process.getAsLong())
+                                .filter(name -> !name.equals(user)));
     }
 
     /// Returns the display name: `bob`, or `bob, logged in as alice`.
-    String named() {
+    String displayName() {
         return user + login.map(SudoLogins.BEHIND::concat).orElse("");
     }
 }

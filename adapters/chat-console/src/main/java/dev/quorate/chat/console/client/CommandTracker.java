@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,10 +13,10 @@ final class CommandTracker {
     /// Whether the command is finished.
     sealed interface Verdict {}
 
-    record GoOn() implements Verdict {}
+    record Unfinished() implements Verdict {}
 
     /// The card shows that the run is over. The closing message is still on its way, or was lost with the bot.
-    record Soon(int exitCode) implements Verdict {}
+    record AlmostFinished(int exitCode) implements Verdict {}
 
     record Finished(int exitCode) implements Verdict {}
 
@@ -24,9 +24,9 @@ final class CommandTracker {
     private final boolean noWait;
     private final Set<String> runs = new HashSet<>();
     private final List<ChatLine> others = new ArrayList<>();
-    private boolean roomLine;
+    private boolean isRequester;
     private String voter = "";
-    private Verdict verdict = new GoOn();
+    private Verdict verdict = new Unfinished();
 
     CommandTracker(String thread, boolean noWait) {
         this.thread = thread;
@@ -48,7 +48,7 @@ final class CommandTracker {
         if (isOwn(line) || runs.contains(line.run())) {
             var fresh = !line.run().isEmpty() && runs.add(line.run());
             var shown = new ArrayList<ChatLine>(List.of(line));
-            judge(line);
+            updateVerdict(line);
             if (fresh) {
                 catchUp(line.run(), shown);
             }
@@ -66,7 +66,7 @@ final class CommandTracker {
         others.removeAll(missed);
         missed.forEach(line -> {
             shown.add(line);
-            judge(line);
+            updateVerdict(line);
         });
     }
 
@@ -74,82 +74,82 @@ final class CommandTracker {
         return line.thread().equals(thread);
     }
 
-    private void judge(ChatLine line) {
+    private void updateVerdict(ChatLine line) {
         if (verdict instanceof Finished) {
             return;
         }
         switch (line.kind()) {
-            case "answer" -> answered(line, ExitCode.GOOD);
-            case "health" -> answered(line, line.flag("healthy") ? ExitCode.GOOD : ExitCode.BAD);
-            case "refusal", "error" -> answered(line, ExitCode.BAD);
-            case "plan" -> plan(line);
-            case "card" -> card(line);
-            case "vote" -> vote(line);
-            case "run" -> run(line);
-            default -> verdict = verdict instanceof Soon ? verdict : new GoOn();
+            case "answer" -> onAnswer(line, ChatExitCode.GOOD);
+            case "health" -> onAnswer(line, line.flag("healthy") ? ChatExitCode.GOOD : ChatExitCode.BAD);
+            case "refusal", "error" -> onAnswer(line, ChatExitCode.BAD);
+            case "plan" -> onPlan(line);
+            case "card" -> onCard(line);
+            case "vote" -> onVote(line);
+            case "run" -> onRun(line);
+            default -> verdict = verdict instanceof AlmostFinished ? verdict : new Unfinished();
         }
     }
 
     /// An answer finishes a question. During a run it is just one line of many.
-    private void answered(ChatLine line, int exitCode) {
+    private void onAnswer(ChatLine line, int exitCode) {
         if (isOwn(line) && !hasRun() && !line.flag("more")) {
             verdict = new Finished(exitCode);
         }
     }
 
     /// A plan without a run is a preview. Nobody was asked to approve, so nothing follows.
-    private void plan(ChatLine line) {
+    private void onPlan(ChatLine line) {
         if (line.run().isEmpty()) {
-            answered(line, ExitCode.GOOD);
+            onAnswer(line, ChatExitCode.GOOD);
             return;
         }
-        roomLine = roomLine || isOwn(line);
+        isRequester = isRequester || isOwn(line);
         if (noWait && isOwn(line)) {
-            verdict = new Finished(ExitCode.GOOD);
+            verdict = new Finished(ChatExitCode.GOOD);
         } else {
-            card(line);
+            onCard(line);
         }
     }
 
     /// Our part is also finished if the card has our vote and waits for other approvers.
-    private void card(ChatLine line) {
-        if (line.isOverWell()) {
-            verdict = new Soon(ExitCode.GOOD);
-        } else if (line.isOverBadly()) {
-            verdict = new Soon(ExitCode.BAD);
-        } else if (line.wantsSomebody()) {
-            verdict = new Soon(ExitCode.PERSON);
-        } else if (line.state().equals("waiting") && line.lacksOthersThan(voter)) {
-            verdict = new Finished(ExitCode.GOOD);
+    private void onCard(ChatLine line) {
+        if (line.isDone()) {
+            verdict = new AlmostFinished(ChatExitCode.GOOD);
+        } else if (line.hasEndedBadly()) {
+            verdict = new AlmostFinished(ChatExitCode.BAD);
+        } else if (line.needsPerson()) {
+            verdict = new AlmostFinished(ChatExitCode.PERSON);
+        } else if (line.state().equals("waiting") && line.awaitsOtherApprovers(voter)) {
+            verdict = new Finished(ChatExitCode.GOOD);
         }
     }
 
     /// The client that asked for the plan keeps waiting, however others vote.
-    private void vote(ChatLine line) {
-        if (!isOwn(line) || roomLine) {
+    private void onVote(ChatLine line) {
+        if (!isOwn(line) || isRequester) {
             return;
         }
         if (!line.flag("counted")) {
-            verdict = new Finished(ExitCode.BAD);
+            verdict = new Finished(ChatExitCode.BAD);
         } else if (noWait) {
-            verdict = new Finished(ExitCode.GOOD);
+            verdict = new Finished(ChatExitCode.GOOD);
         } else {
             voter = line.text("person");
         }
     }
 
     /// A paused run is not finished: the bot resumes it automatically when it is back.
-    private void run(ChatLine line) {
-        if (line.isOverWell()) {
-            verdict = new Finished(ExitCode.GOOD);
-        } else if (line.isOverBadly()) {
-            verdict = new Finished(ExitCode.BAD);
-        } else if (line.wantsSomebody()) {
-            verdict = new Finished(ExitCode.PERSON);
+    private void onRun(ChatLine line) {
+        if (line.isDone()) {
+            verdict = new Finished(ChatExitCode.GOOD);
+        } else if (line.hasEndedBadly()) {
+            verdict = new Finished(ChatExitCode.BAD);
+        } else if (line.needsPerson()) {
+            verdict = new Finished(ChatExitCode.PERSON);
         } else if (noWait && isOwn(line)) {
-            verdict = new Finished(ExitCode.GOOD);
+            verdict = new Finished(ChatExitCode.GOOD);
         } else {
-            verdict = new GoOn();
+            verdict = new Unfinished();
         }
     }
 }

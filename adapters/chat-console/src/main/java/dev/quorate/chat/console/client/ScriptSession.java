@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import java.io.PrintStream;
 import java.time.Duration;
@@ -16,19 +16,19 @@ final class ScriptSession {
     private final ClientOptions options;
     private final String command;
     private final PrintStream err;
-    private final Printer printer;
+    private final ScriptPrinter printer;
     private final BlockingQueue<BotConnection.Event> events = new LinkedBlockingQueue<>(MOST_UNREAD);
     private @Nullable CommandTracker tracker;
     private boolean said;
     private long boot;
     private long until;
-    private int onTime = ExitCode.TIME;
+    private int onTime = ChatExitCode.TIME;
 
     ScriptSession(ClientOptions options, String command, PrintStream out, PrintStream err) {
         this.options = options;
         this.command = command;
         this.err = err;
-        this.printer = new Printer(options, out);
+        this.printer = new ScriptPrinter(options, out);
         this.until =
                 System.nanoTime() + options.timeout().map(Duration::toNanos).orElse(Long.MAX_VALUE / 2);
     }
@@ -38,11 +38,11 @@ final class ScriptSession {
             while (true) {
                 var left = until - System.nanoTime();
                 if (left <= 0) {
-                    return late();
+                    return onTimeout();
                 }
                 var event = events.poll(Math.min(left, TICK.toNanos()), TimeUnit.NANOSECONDS);
-                var end = event == null ? null : on(event, connection);
-                printer.tick();
+                var end = event == null ? null : onEvent(event, connection);
+                printer.updateStatusLine();
                 if (end != null) {
                     return end;
                 }
@@ -62,48 +62,48 @@ final class ScriptSession {
     }
 
     /// Handles an event. Returns the exit code if the command is finished, otherwise null.
-    private @Nullable Integer on(BotConnection.Event event, BotConnection connection) {
+    private @Nullable Integer onEvent(BotConnection.Event event, BotConnection connection) {
         return switch (event) {
-            case BotConnection.Welcome welcome -> welcomed(welcome, connection);
-            case BotConnection.Heard(var thread) -> {
+            case BotConnection.Welcome welcome -> onWelcome(welcome, connection);
+            case BotConnection.Acknowledged(var thread) -> {
                 tracker = new CommandTracker(thread, options.noWait());
                 yield null;
             }
-            case BotConnection.Told(var line) -> told(line);
+            case BotConnection.LineReceived(var line) -> onLine(line);
             case BotConnection.Candidates _ -> null;
-            case BotConnection.Lost _ -> lost();
-            case BotConnection.GaveUp _ -> gaveUp();
+            case BotConnection.Disconnected _ -> onDisconnect();
+            case BotConnection.ReconnectFailed _ -> onReconnectFailed();
         };
     }
 
-    private @Nullable Integer welcomed(BotConnection.Welcome welcome, BotConnection connection) {
+    private @Nullable Integer onWelcome(BotConnection.Welcome welcome, BotConnection connection) {
         if (!said) {
             said = true;
             boot = welcome.boot();
-            connection.say(command);
+            connection.sendCommand(command);
             return null;
         }
         if (tracker != null && !tracker.hasRun() && welcome.boot() != boot) {
-            return end(ExitCode.TIME, "the bot was restarted before it answered; ask again");
+            return exitWith(ChatExitCode.TIME, "the bot was restarted before it answered; ask again");
         }
-        complain("the bot is back");
+        printError("the bot is back");
         return null;
     }
 
-    private @Nullable Integer told(ChatLine line) {
+    private @Nullable Integer onLine(ChatLine line) {
         var known = tracker;
         if (known == null) {
-            return toUsBeforeAnything(line);
+            return onEarlyLine(line);
         }
-        if (line.isComplaint()) {
+        if (line.isProtocolError()) {
             printer.print(line);
         } else {
             known.accept(line).forEach(printer::print);
         }
         return switch (known.verdict()) {
-            case CommandTracker.GoOn _ -> null;
+            case CommandTracker.Unfinished _ -> null;
             case CommandTracker.Finished(var code) -> code;
-            case CommandTracker.Soon(var code) -> {
+            case CommandTracker.AlmostFinished(var code) -> {
                 until = Math.min(until, System.nanoTime() + FOR_THE_LAST_SENTENCE.toNanos());
                 onTime = code;
                 yield null;
@@ -113,43 +113,43 @@ final class ScriptSession {
 
     /// Handles a line that arrives before our command has a thread. Ignores the bot's backlog, but prints an error
     /// about our hello or command.
-    private @Nullable Integer toUsBeforeAnything(ChatLine line) {
-        if (!line.isComplaint()) {
+    private @Nullable Integer onEarlyLine(ChatLine line) {
+        if (!line.isProtocolError()) {
             return null;
         }
         printer.print(line);
-        return said ? ExitCode.BAD : ExitCode.USAGE;
+        return said ? ChatExitCode.BAD : ChatExitCode.USAGE;
     }
 
-    private @Nullable Integer lost() {
+    private @Nullable Integer onDisconnect() {
         if (said && tracker == null) {
-            return end(
-                    ExitCode.TIME,
+            return exitWith(
+                    ChatExitCode.TIME,
                     "the bot disconnected before it confirmed the command; ask `status` before saying it again");
         }
-        complain("the bot went away; waiting " + options.reconnectTimeout().toSeconds() + " s for it to come back");
+        printError("the bot went away; waiting " + options.reconnectTimeout().toSeconds() + " s for it to come back");
         return null;
     }
 
-    private int gaveUp() {
-        return end(
-                ExitCode.TIME,
+    private int onReconnectFailed() {
+        return exitWith(
+                ChatExitCode.TIME,
                 "the bot did not come back; start it with `quorate serve --config FILE`, it knows its runs");
     }
 
-    private int late() {
-        return onTime == ExitCode.TIME
-                ? end(onTime, "the time is up; what was begun goes on without you, ask `status`")
+    private int onTimeout() {
+        return onTime == ChatExitCode.TIME
+                ? exitWith(onTime, "the time is up; what was begun goes on without you, ask `status`")
                 : onTime;
     }
 
-    private int end(int code, String why) {
-        complain(why);
+    private int exitWith(int code, String why) {
+        printError(why);
         return code;
     }
 
-    private void complain(String what) {
-        printer.clear();
+    private void printError(String what) {
+        printer.clearStatusLine();
         err.println("quorate: " + what);
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -17,10 +17,10 @@ final class BotUnreachable extends Exception {
     }
 
     static BotUnreachable at(Path socket, IOException cause) {
-        return new BotUnreachable(why(socket, cause), cause);
+        return new BotUnreachable(explain(socket, cause), cause);
     }
 
-    private static String why(Path socket, IOException cause) {
+    private static String explain(Path socket, IOException cause) {
         if (Files.notExists(socket)) {
             return "no bot listens at " + socket + ". " + START;
         }

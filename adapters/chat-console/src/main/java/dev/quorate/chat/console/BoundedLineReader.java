@@ -7,29 +7,29 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
 
 /// Reads lines from a channel. A line that is too long is skipped to its end and never held in memory.
-final class LineInput {
+public final class BoundedLineReader {
     private static final int CHUNK = 8192;
 
     /// The result of one read.
-    sealed interface Read {}
+    public sealed interface ReadResult {}
 
-    record Line(String text) implements Read {}
+    public record Line(String text) implements ReadResult {}
 
-    record TooLong() implements Read {}
+    record TooLong() implements ReadResult {}
 
     /// The end of the input. An unfinished last line is dropped.
-    record End() implements Read {}
+    public record End() implements ReadResult {}
 
     private final ReadableByteChannel channel;
     private final int longest;
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK).limit(0);
 
-    LineInput(ReadableByteChannel channel, int longestBytes) {
+    public BoundedLineReader(ReadableByteChannel channel, int longestBytes) {
         this.channel = channel;
         this.longest = longestBytes;
     }
 
-    Read next() throws IOException {
+    public ReadResult next() throws IOException {
         var line = new ByteArrayOutputStream();
         var length = 0L;
         while (true) {

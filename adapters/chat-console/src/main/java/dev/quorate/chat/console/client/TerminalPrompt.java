@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import dev.quorate.core.notice.TextEscaper;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.Status;
 
 /// The line that a person types on, with its history and completion, and what is printed above and below it.
-final class Prompt {
+final class TerminalPrompt {
     private static final String SHOW_STATUS = "quorate-status";
 
     private final Terminal terminal;
@@ -33,23 +33,24 @@ final class Prompt {
     private volatile Consumer<String> asks = _ -> {};
     private volatile List<AttributedString> status = List.of();
 
-    Prompt(Terminal terminal, Optional<Path> history, Duration completionTimeout) {
+    TerminalPrompt(Terminal terminal, Optional<Path> history, Duration completionTimeout) {
         this.terminal = terminal;
         this.completionTimeout = completionTimeout;
         this.reader = LineReaderBuilder.builder()
                 .terminal(terminal)
                 .appName("quorate")
-                .parser((line, cursor, _) -> new Whole(line, cursor))
+                .parser((line, cursor, _) -> new SingleWordLine(line, cursor))
                 .completer((_, line, found) -> complete(line.word(), found))
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .option(LineReader.Option.CASE_INSENSITIVE, true)
                 .build();
-        history.filter(Prompt::hasDirectory).ifPresent(file -> reader.setVariable(LineReader.HISTORY_FILE, file));
+        history.filter(TerminalPrompt::tryCreateDirectory)
+                .ifPresent(file -> reader.setVariable(LineReader.HISTORY_FILE, file));
         reader.getWidgets().put(SHOW_STATUS, this::showStatus);
     }
 
     /// Treats the whole line as one word, because the completions are whole commands.
-    private record Whole(String line, int cursor) implements CompletingParsedLine {
+    private record SingleWordLine(String line, int cursor) implements CompletingParsedLine {
         @Override
         public String word() {
             return line;
@@ -96,7 +97,7 @@ final class Prompt {
     }
 
     /// Receives the reply to the last completion request.
-    void offer(List<String> lines) {
+    void offerCompletions(List<String> lines) {
         offers.poll();
         offers.offer(lines);
     }
@@ -110,7 +111,7 @@ final class Prompt {
     }
 
     /// Sets the status line; empty removes it. The reader draws it, so that two threads never draw at once.
-    void status(Optional<String> words) {
+    void setStatus(Optional<String> words) {
         var next = words.map(AttributedString::new).map(List::of).orElse(List.of());
         if (!isAnsiTerminal() || next.equals(status)) {
             return;
@@ -143,7 +144,7 @@ final class Prompt {
     }
 
     /// Creates a private directory for the history. If that fails, there is no history.
-    private static boolean hasDirectory(Path file) {
+    private static boolean tryCreateDirectory(Path file) {
         try {
             Files.createDirectories(
                     Objects.requireNonNull(file.toAbsolutePath().getParent()),

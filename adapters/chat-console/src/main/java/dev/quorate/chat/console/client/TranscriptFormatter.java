@@ -1,5 +1,6 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
+import dev.quorate.chat.console.ConsoleProtocol;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardSymbols;
 import dev.quorate.core.notice.TextEscaper;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
 /// prefixed with `|`. A card is shown only once, because a terminal cannot edit what has scrolled away.
 ///
 /// A run gets the same few lines as in a thread, unless the whole journal is asked for.
-final class Transcript {
+final class TranscriptFormatter {
     private static final String MARGIN = " ".repeat("02:11:40 UTC ".length());
     private static final int WIDTH = 100;
     private static final int MOST_HELD = 5;
@@ -29,14 +30,14 @@ final class Transcript {
     /// The last lines of a host in the current step. They are printed if the run halts there.
     private final Deque<ChatLine> held = new ArrayDeque<>();
 
-    Transcript(LineColors colors, boolean journal) {
+    TranscriptFormatter(LineColors colors, boolean journal) {
         this.colors = colors;
         this.journal = journal;
     }
 
-    List<String> of(ChatLine line) {
+    List<String> format(ChatLine line) {
         if (journal) {
-            return shown(line, line.text("text"));
+            return formatByKind(line, line.text("text"));
         }
         if (line.kind().equals("journal") && !line.run().isEmpty()) {
             held.addLast(line);
@@ -49,46 +50,47 @@ final class Transcript {
         if (line.kind().equals("run")
                 || (line.kind().equals("step") && line.state().equals("verified"))) {
             held.stream()
-                    .filter(host -> line.wantsSomebody() && host.run().equals(line.run()))
-                    .forEach(host -> lines.addAll(shown(host, host.text("text"))));
+                    .filter(host -> line.needsPerson() && host.run().equals(line.run()))
+                    .forEach(host -> lines.addAll(formatByKind(host, host.text("text"))));
             held.removeIf(host -> host.run().equals(line.run()));
         }
-        if (!line.json().has(Wire.BRIEF)) {
-            lines.addAll(shown(line, line.text("text")));
-        } else if (!line.text(Wire.BRIEF).isEmpty()) {
-            lines.addAll(shown(line, (line.kind().equals("step") ? line.state() + ": " : "") + line.text(Wire.BRIEF)));
+        if (!line.json().has(ConsoleProtocol.BRIEF)) {
+            lines.addAll(formatByKind(line, line.text("text")));
+        } else if (!line.text(ConsoleProtocol.BRIEF).isEmpty()) {
+            lines.addAll(formatByKind(
+                    line, (line.kind().equals("step") ? line.state() + ": " : "") + line.text(ConsoleProtocol.BRIEF)));
         }
         return lines;
     }
 
-    private List<String> shown(ChatLine line, String text) {
+    private List<String> formatByKind(ChatLine line, String text) {
         return switch (line.kind()) {
             case "card" -> List.of();
-            case "plan" -> card(line, text);
-            case "journal" -> stamped(line, "| " + line.text("host") + " " + line.text("unit") + ": " + text);
-            case "said" -> stamped(line, line.text("who") + "> " + text);
-            case "refusal" -> stamped(line, "refusal: " + inLines(line, text));
-            case "error" -> stamped(line, "error: " + text);
-            default -> stamped(line, text);
+            case "plan" -> formatCard(line, text);
+            case "journal" -> withTimestamp(line, "| " + line.text("host") + " " + line.text("unit") + ": " + text);
+            case "said" -> withTimestamp(line, line.text("who") + "> " + text);
+            case "refusal" -> withTimestamp(line, "refusal: " + splitOffAdvice(line, text));
+            case "error" -> withTimestamp(line, "error: " + text);
+            default -> withTimestamp(line, text);
         };
     }
 
     /// What to do stands last, on a line of its own.
-    private static String inLines(ChatLine refusal, String text) {
+    private static String splitOffAdvice(ChatLine refusal, String text) {
         var instead = refusal.text("instead");
         return instead.isEmpty() ? text : text.replace(" " + instead, "\n" + instead);
     }
 
     /// A terminal without color may have no symbols either.
-    private List<String> card(ChatLine line, String text) {
+    private List<String> formatCard(ChatLine line, String text) {
         var rows = TextEscaper.escapeLines(colors.on() ? text : CardSymbols.toAscii(text));
-        var lines = new ArrayList<>(List.of(clock(line) + colors.bold(rows.getFirst())));
-        rows.stream().skip(1).map(this::row).forEach(lines::addAll);
+        var lines = new ArrayList<>(List.of(formatTime(line) + colors.bold(rows.getFirst())));
+        rows.stream().skip(1).map(this::wrapRow).forEach(lines::addAll);
         return lines;
     }
 
     /// Wraps a row in its column: between steps where it has them, or else between words. Commands stay whole.
-    private List<String> row(String text) {
+    private List<String> wrapRow(String text) {
         var row = ROW.matcher(text);
         if (!row.matches()) {
             return List.of(text);
@@ -111,14 +113,14 @@ final class Transcript {
         return lines;
     }
 
-    private List<String> stamped(ChatLine line, String text) {
+    private List<String> withTimestamp(ChatLine line, String text) {
         var lines = new ArrayList<>(TextEscaper.escapeLines(text));
         lines.replaceAll(MARGIN::concat);
-        lines.set(0, clock(line) + lines.getFirst().substring(MARGIN.length()));
-        return colors.all(line, lines);
+        lines.set(0, formatTime(line) + lines.getFirst().substring(MARGIN.length()));
+        return colors.colorize(line, lines);
     }
 
-    private static String clock(ChatLine line) {
+    private static String formatTime(ChatLine line) {
         try {
             return Utc.clock(Instant.parse(line.text("at"))) + " ";
         } catch (DateTimeException e) {

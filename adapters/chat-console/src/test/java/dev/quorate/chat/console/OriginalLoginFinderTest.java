@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests how the system identifies the original user behind `sudo`.
-final class FirstLoginTest {
+final class OriginalLoginFinderTest {
     private static final String NOBODY = "4294967295";
 
     @TempDir
@@ -22,14 +22,14 @@ final class FirstLoginTest {
     @Test
     void the_kernel_knows_as_whom_somebody_logged_in() throws IOException {
         process("7", "0\n", "SUDO_UID=1\0");
-        assertThat(new FirstLogin(folder).of(7)).contains("root");
+        assertThat(new OriginalLoginFinder(folder).find(7)).contains("root");
     }
 
     @Test
     void where_the_kernel_was_not_told_sudo_has_left_it() throws IOException {
         process("7", NOBODY, "PATH=/bin\0SUDO_UID=199999998\0HOME=/\0");
 
-        assertThat(new FirstLogin(folder).of(7)).contains("199999998");
+        assertThat(new OriginalLoginFinder(folder).find(7)).contains("199999998");
     }
 
     @Test
@@ -39,17 +39,17 @@ final class FirstLoginTest {
         status(6, 5, 0);
         status(5, 1, 199_999_996);
         status(1, 0, 0);
-        assertThat(new FirstLogin(folder).of(7)).contains("199999996");
+        assertThat(new OriginalLoginFinder(folder).find(7)).contains("199999996");
 
         status(5, 1, 0);
-        assertThat(new FirstLogin(folder).of(7)).isEmpty();
+        assertThat(new OriginalLoginFinder(folder).find(7)).isEmpty();
     }
 
     @Test
     void a_user_from_a_directory_has_a_number_of_ten_digits() throws IOException {
         process("7", "1234401105", "");
 
-        assertThat(new FirstLogin(folder).of(7)).contains("1234401105");
+        assertThat(new OriginalLoginFinder(folder).find(7)).contains("1234401105");
     }
 
     private void status(int process, int parent, int user) throws IOException {
@@ -61,14 +61,14 @@ final class FirstLoginTest {
     @Test
     void a_number_without_a_name_is_told_as_a_number() throws IOException {
         process("7", "199999999", "");
-        assertThat(new FirstLogin(folder).of(7)).contains("199999999");
+        assertThat(new OriginalLoginFinder(folder).find(7)).contains("199999999");
     }
 
     @Test
     void nobody_is_named_where_nothing_is_known_or_it_is_no_number() throws IOException {
         process("7", NOBODY, "PATH=/bin\0SUDO_UID=root\0");
-        assertThat(new FirstLogin(folder).of(7)).isEmpty();
-        assertThat(new FirstLogin(folder).of(8)).isEmpty();
+        assertThat(new OriginalLoginFinder(folder).find(7)).isEmpty();
+        assertThat(new OriginalLoginFinder(folder).find(8)).isEmpty();
     }
 
     @Test
@@ -76,12 +76,12 @@ final class FirstLoginTest {
         var socket = folder.resolve("chat.sock");
         try (var listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             listener.bind(UnixDomainSocketAddress.of(socket));
-            var processes = new PeerProcess(socket);
+            var processes = new PeerProcessFinder(socket);
             for (var count = 0; count < 3; count++) {
                 try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket));
                         var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket));
                         var _ = listener.accept()) {
-                    assertThat(processes.accepted())
+                    assertThat(processes.findLastAccepted())
                             .hasValue(ProcessHandle.current().pid());
                     listener.accept().close();
                 }

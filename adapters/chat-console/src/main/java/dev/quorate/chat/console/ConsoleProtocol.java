@@ -22,20 +22,20 @@ import java.nio.charset.StandardCharsets;
 /// - from a client: `{room?, as?, after?}` first, then `{say}` and `{complete}`; see Request
 /// - from the bot: `{welcome: {room, who, boot}}`, `{heard: THREAD}` for each `say`, `{candidates: [...]}`, and
 ///   everything else with a `kind`; see NoticeJson. `heard` names the thread for replies, but does not promise one
-final class Wire {
+public final class ConsoleProtocol {
     /// Enough for anything that a person types.
     static final int LONGEST_REQUEST = 64 * 1024;
 
     /// Ten times the size of a plan with its files.
-    static final int LONGEST_ANSWER = 4 * 1024 * 1024;
+    public static final int LONGEST_ANSWER = 4 * 1024 * 1024;
 
     /// The field with what a thread shows in place of a line. It is part of the protocol only, not of `--json`.
-    static final String BRIEF = "brief";
+    public static final String BRIEF = "brief";
 
     private static final int DEEPEST = 16;
 
     /// Everything but ASCII is escaped, so that a line can be read in any terminal.
-    static final JsonMapper JSON = JsonMapper.builder(new JsonFactoryBuilder()
+    public static final JsonMapper JSON = JsonMapper.builder(new JsonFactoryBuilder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(DEEPEST)
                             .build())
@@ -52,13 +52,13 @@ final class Wire {
                             .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
             .build();
 
-    private Wire() {}
+    private ConsoleProtocol() {}
 
-    static ObjectNode object() {
+    public static ObjectNode newObject() {
         return JSON.createObjectNode();
     }
 
-    static String line(JsonNode node) {
+    public static String toLine(JsonNode node) {
         try {
             return JSON.writeValueAsString(node);
         } catch (JsonProcessingException e) {
@@ -66,7 +66,7 @@ final class Wire {
         }
     }
 
-    static void writeLine(WritableByteChannel channel, String line) throws IOException {
+    public static void writeLine(WritableByteChannel channel, String line) throws IOException {
         var bytes = StandardCharsets.UTF_8.encode(line + "\n");
         while (bytes.hasRemaining()) {
             channel.write(bytes);

@@ -1,7 +1,9 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.chat.console.NoticeJson;
+import dev.quorate.chat.console.Samples;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
@@ -36,7 +38,7 @@ final class CommandTrackerTest {
                 .map(row -> DynamicTest.dynamicTest(row.getKey().text(), () -> {
                     var asked = new CommandTracker("mine", false);
                     accept(asked, "other", row.getKey());
-                    assertThat(asked.verdict()).isEqualTo(new CommandTracker.GoOn());
+                    assertThat(asked.verdict()).isEqualTo(new CommandTracker.Unfinished());
                     accept(asked, "mine", row.getKey());
                     assertThat(asked.verdict()).isEqualTo(new CommandTracker.Finished(row.getValue()));
                 }));
@@ -60,12 +62,12 @@ final class CommandTrackerTest {
         assertThat(accept(voted, "alices", new Notice.Broken(Samples.RUN.value(), "its record cannot be written")))
                 .isTrue();
         assertThat(accept(voted, "alices", new Notice.Broken("", "another"))).isFalse();
-        assertThat(voted.verdict()).isEqualTo(new CommandTracker.GoOn());
+        assertThat(voted.verdict()).isEqualTo(new CommandTracker.Unfinished());
     }
 
     private static CommandTracker.Verdict expected(RunState state) {
         return switch (state) {
-            case WAITING, RUNNING, PAUSED -> new CommandTracker.GoOn();
+            case WAITING, RUNNING, PAUSED -> new CommandTracker.Unfinished();
             case DONE -> new CommandTracker.Finished(0);
             case FAILED, DENIED, EXPIRED, VOID -> new CommandTracker.Finished(1);
             case NEEDS_PERSON, STOPPED -> new CommandTracker.Finished(4);
@@ -90,7 +92,7 @@ final class CommandTrackerTest {
         var asker = new CommandTracker("mine", false);
         accept(asker, "mine", Samples.card(RunState.WAITING));
         accept(asker, "mine", Samples.voted("mallory", false));
-        assertThat(asker.verdict()).isEqualTo(new CommandTracker.GoOn());
+        assertThat(asker.verdict()).isEqualTo(new CommandTracker.Unfinished());
     }
 
     @Test
@@ -99,7 +101,7 @@ final class CommandTrackerTest {
         accept(tracker, "alices", Samples.changed(RunState.RUNNING));
         assertThat(accept(tracker, "alices", Samples.step(1, Notice.StepState.STARTED)))
                 .isTrue();
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.GoOn());
+        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Unfinished());
         accept(tracker, "alices", Samples.changed(RunState.DONE));
         assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Finished(0));
     }
@@ -118,7 +120,7 @@ final class CommandTrackerTest {
     void an_approval_that_is_not_enough_is_finished_when_the_card_shows_it() {
         accept(tracker, "mine", Samples.voted("bob", true));
         accept(tracker, "alices", Samples.card(RunState.WAITING));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.GoOn());
+        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Unfinished());
         accept(tracker, "alices", Samples.card(RunState.WAITING, "bob"));
         assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Finished(0));
     }
@@ -135,16 +137,16 @@ final class CommandTrackerTest {
     void the_last_approval_is_not_finished_by_a_card_that_does_not_show_the_run_yet() {
         accept(tracker, "mine", Samples.voted("bob", true));
         accept(tracker, "alices", Samples.card(RunState.WAITING, "carol", "bob"));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.GoOn());
+        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Unfinished());
     }
 
     @Test
     void a_card_that_is_over_waits_for_the_sentence_that_says_so() {
         accept(tracker, "mine", Samples.card(RunState.WAITING));
         accept(tracker, "mine", Samples.card(RunState.DONE));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Soon(0));
+        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.AlmostFinished(0));
         accept(tracker, "mine", Samples.step(3, Notice.StepState.VERIFIED));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Soon(0));
+        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.AlmostFinished(0));
         accept(tracker, "mine", Samples.changed(RunState.DONE));
         assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Finished(0));
     }
@@ -158,7 +160,7 @@ final class CommandTrackerTest {
         assertThat(accept(tracker, "other", Samples.refused())).isFalse();
         accept(tracker, "mine", Samples.refused());
         accept(tracker, "mine", Samples.health(false));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.GoOn());
+        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Unfinished());
     }
 
     /// Whether the line is printed.
@@ -170,7 +172,7 @@ final class CommandTrackerTest {
         var first = notice instanceof Notice.CardShown(var card)
                 && card.state() == RunState.WAITING
                 && card.votes().isEmpty();
-        var json = new NoticeJson(Samples.AT, new Place("console:ops", thread)).of(notice, first);
+        var json = new NoticeJson(Samples.AT, new Place("console:ops", thread)).render(notice, first);
         return new ChatLine(json.getFirst());
     }
 }

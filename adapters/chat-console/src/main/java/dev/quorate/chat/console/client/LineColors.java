@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import java.util.List;
 import java.util.Set;
@@ -9,8 +9,8 @@ record LineColors(boolean on) {
     private static final Set<String> BAD =
             Set.of("failed", "denied", "expired", "void", "unhealthy", "not-counted", "needs-person", "unknown");
 
-    List<String> all(ChatLine line, List<String> lines) {
-        var code = code(line);
+    List<String> colorize(ChatLine line, List<String> lines) {
+        var code = ansiCode(line);
         return !on || code.isEmpty()
                 ? lines
                 : lines.stream().map(text -> code + text + "\u001b[0m").toList();
@@ -20,7 +20,7 @@ record LineColors(boolean on) {
         return on ? "\u001b[1m" + text + "\u001b[0m" : text;
     }
 
-    private static String code(ChatLine line) {
+    private static String ansiCode(ChatLine line) {
         return switch (line.kind()) {
             case "journal" -> "\u001b[2m";
             case "refusal", "error" -> "\u001b[31m";

@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,26 +20,26 @@ public record ConsoleClient(ClientOptions options, InputStream in, PrintStream o
         try {
             var command = options.command();
             if (command.isEmpty()) {
-                return InteractiveSession.onThisTerminal(options);
+                return InteractiveSession.runOnTerminal(options);
             }
-            return command.get().equals(EACH_LINE) ? sayEachLine() : say(command.get());
+            return command.get().equals(EACH_LINE) ? runStdinCommands() : runCommand(command.get());
         } catch (BotUnreachable e) {
-            return complain(e);
+            return reportUnreachable(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return ExitCode.TIME;
+            return ChatExitCode.TIME;
         }
     }
 
     /// Sends the commands in order, even if one fails, and prints an empty line after each one's output. Returns the
     /// last exit code that was not `GOOD`.
-    private int sayEachLine() throws InterruptedException {
-        var exit = ExitCode.GOOD;
+    private int runStdinCommands() throws InterruptedException {
+        var exit = ChatExitCode.GOOD;
         try (var lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.isBlank()) {
-                    var code = say(line.strip());
-                    exit = code == ExitCode.GOOD ? exit : code;
+                    var code = runCommand(line.strip());
+                    exit = code == ChatExitCode.GOOD ? exit : code;
                     out.println();
                     out.flush();
                 }
@@ -51,16 +51,16 @@ public record ConsoleClient(ClientOptions options, InputStream in, PrintStream o
     }
 
     /// Sends one command and only reports a missing bot, which may be back for the next command.
-    private int say(String command) throws InterruptedException {
+    private int runCommand(String command) throws InterruptedException {
         try {
             return new ScriptSession(options, command, out, err).run();
         } catch (BotUnreachable e) {
-            return complain(e);
+            return reportUnreachable(e);
         }
     }
 
-    private int complain(BotUnreachable why) {
+    private int reportUnreachable(BotUnreachable why) {
         err.println("quorate: " + why.getMessage());
-        return ExitCode.USAGE;
+        return ChatExitCode.USAGE;
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
@@ -21,7 +21,7 @@ record ChatLine(JsonNode json) {
     }
 
     /// Checks for an error about this client's hello or command. Unlike a line for a room, it names no room.
-    boolean isComplaint() {
+    boolean isProtocolError() {
         return kind().equals("error") && text("room").isEmpty();
     }
 
@@ -45,20 +45,20 @@ record ChatLine(JsonNode json) {
         return json.path(field).asBoolean(false);
     }
 
-    boolean isOverWell() {
+    boolean isDone() {
         return state().equals("done");
     }
 
-    boolean isOverBadly() {
+    boolean hasEndedBadly() {
         return OVER_BADLY.contains(state());
     }
 
-    boolean wantsSomebody() {
+    boolean needsPerson() {
         return WANTS_SOMEBODY.contains(state());
     }
 
     /// Checks whether this person has approved the card and more approvals are needed.
-    boolean lacksOthersThan(String person) {
+    boolean awaitsOtherApprovers(String person) {
         return json.path("missing").asInt(0) > 0
                 && json.path("votes")
                         .valueStream()

@@ -1,7 +1,12 @@
-package dev.quorate.chat.console;
+package dev.quorate.chat.console.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ConsoleFixture;
+import dev.quorate.chat.console.ConsoleProtocol;
+import dev.quorate.chat.console.Samples;
+import dev.quorate.chat.console.SocketPeer;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.run.Place;
@@ -238,7 +243,7 @@ final class ConsoleClientTest {
         var client = start(options("go", false, false, Optional.empty()));
         fixture.nextReceived();
         fixture.close();
-        try (var again = new ConsoleFixture(socket(), false, Peer::byKernel, Samples.AT.plusSeconds(5))) {
+        try (var again = new ConsoleFixture(socket(), false, SocketPeer::fromKernel, Samples.AT.plusSeconds(5))) {
             again.tell("console:ops", Samples.changed(RunState.RUNNING));
             again.tell("console:ops", Samples.changed(RunState.DONE));
             assertThat(Await.result("the exit code", client)).isEqualTo(0);
@@ -253,7 +258,7 @@ final class ConsoleClientTest {
         var client = start(options("health", false, false, Optional.empty()));
         fixture.nextReceived();
         fixture.close();
-        try (var again = new ConsoleFixture(socket(), false, Peer::byKernel, Samples.AT.plusSeconds(5))) {
+        try (var again = new ConsoleFixture(socket(), false, SocketPeer::fromKernel, Samples.AT.plusSeconds(5))) {
             assertThat(Await.result("the exit code", client)).isEqualTo(3);
             assertThat(again.heard).isEmpty();
         }
@@ -285,10 +290,12 @@ final class ConsoleClientTest {
 
     @Test
     void colors_and_hostile_lines_do_not_mix() throws Exception {
-        var colors = new Transcript(new LineColors(true), true);
-        var line =
-                Wire.object().put("kind", "journal").put("host", "h\u001b[2J").put("text", "a\rb\u202e");
-        assertThat(colors.of(new ChatLine(line)))
+        var colors = new TranscriptFormatter(new LineColors(true), true);
+        var line = ConsoleProtocol.newObject()
+                .put("kind", "journal")
+                .put("host", "h\u001b[2J")
+                .put("text", "a\rb\u202e");
+        assertThat(colors.format(new ChatLine(line)))
                 .containsExactly("\u001b[2m             | h\\u{1b}[2J : a\\u{d}b\\u{202e}\u001b[0m");
     }
 
