@@ -1,7 +1,7 @@
 package dev.quorate.deploy.chats;
 
 import dev.quorate.chat.discord.DiscordChat;
-import dev.quorate.chat.discord.Settings;
+import dev.quorate.chat.discord.DiscordSettings;
 import dev.quorate.chat.discord.api.SetupCheck;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.inbound.Gateway;
@@ -72,8 +72,8 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     @Override
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
         var discord = new DiscordChat(
-                new Settings(apiUrl, gatewayUrl, token.as(Token::new), guilds, way.network()),
-                new DiscordChat.Commands(engine.listCommands(), engine::suggestValues),
+                new DiscordSettings(apiUrl, gatewayUrl, token.as(Token::new), guilds, way.network()),
+                new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 dependencies.of(name()));
         return new Connection("Discord", discord, discord::start, discord::close);
     }

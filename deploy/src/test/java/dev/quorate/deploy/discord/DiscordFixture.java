@@ -1,7 +1,7 @@
 package dev.quorate.deploy.discord;
 
 import dev.quorate.chat.discord.DiscordChat;
-import dev.quorate.chat.discord.Settings;
+import dev.quorate.chat.discord.DiscordSettings;
 import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.chat.discord.api.MessageAt;
 import dev.quorate.chat.discord.api.Token;
@@ -78,12 +78,12 @@ final class DiscordFixture implements ChatFixture {
 
     private static DiscordChat chat(FakeDiscord discord, Scene scene) {
         return new DiscordChat(
-                new Settings(
+                new DiscordSettings(
                         discord.apiUrl(),
                         Optional.of(discord.gatewayUrl()),
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(scene.engine().listCommands(), scene.engine()::suggestValues),
+                new DiscordChat.SlashCommands(scene.engine().listCommands(), scene.engine()::suggestValues),
                 new RemoteChat.Dependencies(
                         scene.store(),
                         _ -> List.of(),

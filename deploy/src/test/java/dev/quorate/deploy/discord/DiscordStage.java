@@ -1,7 +1,7 @@
 package dev.quorate.deploy.discord;
 
 import dev.quorate.chat.discord.DiscordChat;
-import dev.quorate.chat.discord.Settings;
+import dev.quorate.chat.discord.DiscordSettings;
 import dev.quorate.chat.discord.api.MessageAt;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
@@ -60,12 +60,12 @@ final class DiscordStage implements AutoCloseable {
                 .people(roster())
                 .build();
         chat = new DiscordChat(
-                new Settings(
+                new DiscordSettings(
                         discord.apiUrl(),
                         Optional.of(discord.gatewayUrl()),
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(engine.listCommands(), engine::suggestValues),
+                new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 new RemoteChat.Dependencies(store, _ -> List.of(BOB), engine::chooseEndpoint, new WallClock()));
         engine.connect(List.of(chat));
         engine.recover();

@@ -69,12 +69,12 @@ final class BotWithBothChats implements AutoCloseable {
                                 new dev.quorate.chat.slack.api.Token(FakeSlack.APP_TOKEN))),
                 new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));
         discordChat = new DiscordChat(
-                new dev.quorate.chat.discord.Settings(
+                new dev.quorate.chat.discord.DiscordSettings(
                         discord.apiUrl(),
                         Optional.of(discord.gatewayUrl()),
                         new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(engine.listCommands(), engine::suggestValues),
+                new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));
         start();
     }

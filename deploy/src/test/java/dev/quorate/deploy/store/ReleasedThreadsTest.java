@@ -212,9 +212,9 @@ final class ReleasedThreadsTest {
     private static DiscordChat chat(FakeDiscord discord, Engine engine, RemoteChat.Dependencies dependencies) {
         var token = new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN);
         return new DiscordChat(
-                new dev.quorate.chat.discord.Settings(
+                new dev.quorate.chat.discord.DiscordSettings(
                         discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(engine.listCommands(), engine::suggestValues),
+                new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 dependencies);
     }
 

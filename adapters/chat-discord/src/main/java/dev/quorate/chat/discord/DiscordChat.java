@@ -23,8 +23,8 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 
 /// The Discord adapter: sends the outbox entries for Discord and receives its messages.
 public final class DiscordChat extends RemoteChat<MessageCreateData> {
-    private final Settings settings;
-    private final Commands commands;
+    private final DiscordSettings settings;
+    private final SlashCommands commands;
     private final Breaker breaker;
     private final Rest rest;
     private final Tokens tokens;
@@ -32,13 +32,13 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
     private Optional<Gateway> gateway = Optional.empty();
 
     /// The subcommands of `/quorate`, and the completion for their options.
-    public record Commands(List<CommandForm> offers, Completion completion) {
-        public Commands {
+    public record SlashCommands(List<CommandForm> offers, Completion completion) {
+        public SlashCommands {
             offers = List.copyOf(offers);
         }
     }
 
-    public DiscordChat(Settings settings, Commands commands, Dependencies bot) {
+    public DiscordChat(DiscordSettings settings, SlashCommands commands, Dependencies bot) {
         var breaker = new Breaker(bot.clock());
         var rest = new Rest(settings.apiUrl(), settings.token(), settings.network(), breaker, bot.clock());
         var tokens = new Tokens(bot.clock());
@@ -59,7 +59,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
                 commands.completion(),
                 interactionHandler(handler),
                 index,
-                new ButtonViews(cards),
+                new ButtonResponder(cards),
                 tokens,
                 clock);
         var address =

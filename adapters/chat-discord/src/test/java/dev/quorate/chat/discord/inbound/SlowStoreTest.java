@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.DiscordChat;
-import dev.quorate.chat.discord.Settings;
+import dev.quorate.chat.discord.DiscordSettings;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.cluster.Url;
@@ -41,12 +41,12 @@ final class SlowStoreTest {
     @Test
     void a_command_is_acknowledged_while_the_store_is_still_busy_with_it() {
         var busy = new Semaphore(0);
-        var settings = new Settings(
+        var settings = new DiscordSettings(
                 discord.apiUrl(),
                 Optional.of(discord.gatewayUrl()),
                 new Token(FakeDiscord.TOKEN),
                 Set.of(FakeDiscord.GUILD));
-        var commands = new DiscordChat.Commands(Listener.grammar().forms(), new Listener());
+        var commands = new DiscordChat.SlashCommands(Listener.grammar().forms(), new Listener());
         var dependencies = new RemoteChat.Dependencies(
                 new MemoryAuditRecord().toStore(),
                 _ -> List.of(),

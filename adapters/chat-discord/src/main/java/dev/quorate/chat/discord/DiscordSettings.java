@@ -10,12 +10,13 @@ import java.util.Set;
 /// - `apiUrl`: the base of the REST API with its slash, `https://discord.com/api/v10/`
 /// - `gatewayUrl`: replaces Discord's own gateway URL
 /// - `guilds`: the ids of the guilds; all other guilds are ignored
-public record Settings(String apiUrl, Optional<String> gatewayUrl, Token token, Set<String> guilds, Network network) {
-    public Settings {
+public record DiscordSettings(
+        String apiUrl, Optional<String> gatewayUrl, Token token, Set<String> guilds, Network network) {
+    public DiscordSettings {
         guilds = Set.copyOf(guilds);
     }
 
-    public Settings(String apiUrl, Optional<String> gatewayUrl, Token token, Set<String> guilds) {
+    public DiscordSettings(String apiUrl, Optional<String> gatewayUrl, Token token, Set<String> guilds) {
         this(apiUrl, gatewayUrl, token, guilds, Network.ofJava());
     }
 }

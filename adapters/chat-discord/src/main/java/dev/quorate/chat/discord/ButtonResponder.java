@@ -8,7 +8,7 @@ import java.util.Optional;
 import net.dv8tion.jda.api.modals.Modal;
 
 /// Supplies what a button opens: a form, or the whole plan. Has nothing for a plan that we never posted.
-record ButtonViews(PostedCards cards) implements Forms {
+record ButtonResponder(PostedCards cards) implements Forms {
     @Override
     public Optional<Modal> approval(String digest) {
         return cards.findCard(digest).map(Modals::approval);
