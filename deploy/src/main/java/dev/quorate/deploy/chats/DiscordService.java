@@ -2,8 +2,8 @@ package dev.quorate.deploy.chats;
 
 import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.DiscordSettings;
-import dev.quorate.chat.discord.api.SetupCheck;
-import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.api.DiscordSetupCheck;
+import dev.quorate.chat.discord.api.DiscordToken;
 import dev.quorate.chat.discord.inbound.Gateway;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
@@ -72,7 +72,7 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     @Override
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
         var discord = new DiscordChat(
-                new DiscordSettings(apiUrl, gatewayUrl, token.as(Token::new), guilds, way.network()),
+                new DiscordSettings(apiUrl, gatewayUrl, token.as(DiscordToken::new), guilds, way.network()),
                 new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 dependencies.of(name()));
         return new Connection("Discord", discord, discord::start, discord::close);
@@ -83,6 +83,6 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
         var gateway = gatewayUrl.or(() -> Optional.of(Gateway.Address.OWN).filter(_ -> apiUrl.equals(OWN)));
         return way.examine(
                 Stream.concat(Stream.of(apiUrl), gateway.stream()).toList(),
-                network -> SetupCheck.of(apiUrl, network, token.as(Token::new), guilds, rooms, clock));
+                network -> DiscordSetupCheck.run(apiUrl, network, token.as(DiscordToken::new), guilds, rooms, clock));
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.discord.api.Permissions;
+import dev.quorate.chat.discord.api.DiscordPermissions;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Permission;
 import dev.quorate.core.testing.WallClock;
@@ -101,7 +101,7 @@ final class DiscordFindingsTest {
     @Test
     void the_link_of_the_manual_asks_for_what_is_needed_and_no_more() throws IOException {
         assertThat(Files.readString(Path.of("../docs/start/discord.md")))
-                .contains("scope=bot+applications.commands&permissions=" + Permissions.bits() + "\n");
+                .contains("scope=bot+applications.commands&permissions=" + DiscordPermissions.toBitMask() + "\n");
     }
 
     private List<String> lines() {

@@ -3,8 +3,8 @@ package dev.quorate.deploy.discord;
 import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.DiscordSettings;
 import dev.quorate.chat.discord.api.DiscordLocation;
-import dev.quorate.chat.discord.api.MessageAt;
-import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.api.DiscordToken;
+import dev.quorate.chat.discord.api.MessageRef;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
@@ -81,7 +81,7 @@ final class DiscordFixture implements ChatFixture {
                 new DiscordSettings(
                         discord.apiUrl(),
                         Optional.of(discord.gatewayUrl()),
-                        new Token(FakeDiscord.TOKEN),
+                        new DiscordToken(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.SlashCommands(scene.engine().listCommands(), scene.engine()::suggestValues),
                 new RemoteChat.Dependencies(
@@ -174,7 +174,7 @@ final class DiscordFixture implements ChatFixture {
     }
 
     private Optional<String> id(String key) {
-        return scene.metadata("discord", key).map(at -> MessageAt.of(at).id());
+        return scene.metadata("discord", key).map(at -> MessageRef.parse(at).id());
     }
 
     @Override

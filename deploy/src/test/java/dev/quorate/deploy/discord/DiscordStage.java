@@ -2,8 +2,8 @@ package dev.quorate.deploy.discord;
 
 import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.DiscordSettings;
-import dev.quorate.chat.discord.api.MessageAt;
-import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.api.DiscordToken;
+import dev.quorate.chat.discord.api.MessageRef;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Interaction;
 import dev.quorate.chat.discord.fake.Person;
@@ -63,7 +63,7 @@ final class DiscordStage implements AutoCloseable {
                 new DiscordSettings(
                         discord.apiUrl(),
                         Optional.of(discord.gatewayUrl()),
-                        new Token(FakeDiscord.TOKEN),
+                        new DiscordToken(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 new RemoteChat.Dependencies(store, _ -> List.of(BOB), engine::chooseEndpoint, new WallClock()));
@@ -114,7 +114,8 @@ final class DiscordStage implements AutoCloseable {
 
     private Optional<String> posted() {
         return run().flatMap(run -> store.outbox().metadata("discord", "card/" + run))
-                .map(key -> MessageAt.of(key.substring(key.indexOf(' ') + 1)).id());
+                .map(key ->
+                        MessageRef.parse(key.substring(key.indexOf(' ') + 1)).id());
     }
 
     Optional<RunId> run() {

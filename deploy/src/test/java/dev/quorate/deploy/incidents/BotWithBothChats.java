@@ -72,7 +72,7 @@ final class BotWithBothChats implements AutoCloseable {
                 new dev.quorate.chat.discord.DiscordSettings(
                         discord.apiUrl(),
                         Optional.of(discord.gatewayUrl()),
-                        new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN),
+                        new dev.quorate.chat.discord.api.DiscordToken(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));

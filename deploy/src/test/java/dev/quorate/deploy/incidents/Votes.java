@@ -1,6 +1,6 @@
 package dev.quorate.deploy.incidents;
 
-import dev.quorate.chat.discord.api.MessageAt;
+import dev.quorate.chat.discord.api.MessageRef;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.Await;
 import java.time.Duration;
@@ -80,7 +80,7 @@ record Votes(BotWithBothChats bot) {
     private String card(Incident incident, RunProgress run) {
         var posted = bot.metadata(incident.isAtSlack() ? "slack" : "discord", "card/" + run.run())
                 .orElseThrow();
-        return incident.isAtSlack() ? posted : MessageAt.of(posted).id();
+        return incident.isAtSlack() ? posted : MessageRef.parse(posted).id();
     }
 
     private static long acknowledged(Supplier<Optional<Long>> after) {

@@ -210,7 +210,7 @@ final class ReleasedThreadsTest {
     }
 
     private static DiscordChat chat(FakeDiscord discord, Engine engine, RemoteChat.Dependencies dependencies) {
-        var token = new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN);
+        var token = new dev.quorate.chat.discord.api.DiscordToken(FakeDiscord.TOKEN);
         return new DiscordChat(
                 new dev.quorate.chat.discord.DiscordSettings(
                         discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Set.of(FakeDiscord.GUILD)),

@@ -26,6 +26,6 @@ record ButtonResponder(PostedCards cards) implements Forms {
 
     @Override
     public void show(String digest, DiscordLocation location) {
-        cards.showPlan(digest, location.place());
+        cards.showPlan(digest, location.toPlace());
     }
 }

@@ -1,11 +1,11 @@
 package dev.quorate.chat.discord;
 
-import dev.quorate.chat.discord.api.Breaker;
-import dev.quorate.chat.discord.api.Directory;
+import dev.quorate.chat.discord.api.CircuitBreaker;
 import dev.quorate.chat.discord.api.DiscordClient;
 import dev.quorate.chat.discord.api.DiscordDialect;
-import dev.quorate.chat.discord.api.Rest;
-import dev.quorate.chat.discord.api.Tokens;
+import dev.quorate.chat.discord.api.DiscordDirectory;
+import dev.quorate.chat.discord.api.DiscordRest;
+import dev.quorate.chat.discord.api.InteractionTokens;
 import dev.quorate.chat.discord.cards.ComponentRendering;
 import dev.quorate.chat.discord.inbound.Completion;
 import dev.quorate.chat.discord.inbound.DiscordListener;
@@ -25,10 +25,10 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 public final class DiscordChat extends RemoteChat<MessageCreateData> {
     private final DiscordSettings settings;
     private final SlashCommands commands;
-    private final Breaker breaker;
-    private final Rest rest;
-    private final Tokens tokens;
-    private final Directory directory;
+    private final CircuitBreaker breaker;
+    private final DiscordRest rest;
+    private final InteractionTokens tokens;
+    private final DiscordDirectory directory;
     private Optional<Gateway> gateway = Optional.empty();
 
     /// The subcommands of `/quorate`, and the completion for their options.
@@ -39,16 +39,16 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
     }
 
     public DiscordChat(DiscordSettings settings, SlashCommands commands, Dependencies bot) {
-        var breaker = new Breaker(bot.clock());
-        var rest = new Rest(settings.apiUrl(), settings.token(), settings.network(), breaker, bot.clock());
-        var tokens = new Tokens(bot.clock());
+        var breaker = new CircuitBreaker(bot.clock());
+        var rest = new DiscordRest(settings.apiUrl(), settings.token(), settings.network(), breaker, bot.clock());
+        var tokens = new InteractionTokens(bot.clock());
         super(new DiscordClient(rest, tokens), new ComponentRendering(bot.page()), new DiscordDialect(), bot);
         this.settings = settings;
         this.commands = commands;
         this.breaker = breaker;
         this.rest = rest;
         this.tokens = tokens;
-        directory = new Directory(rest, settings.guilds(), clock);
+        directory = new DiscordDirectory(rest, settings.guilds(), clock);
     }
 
     /// Returns immediately, since Discord may be unreachable. Throws if the commands exceed Discord's limits.

@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord;
 
-import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.api.DiscordToken;
 import dev.quorate.core.network.Network;
 import java.util.Optional;
 import java.util.Set;
@@ -11,12 +11,12 @@ import java.util.Set;
 /// - `gatewayUrl`: replaces Discord's own gateway URL
 /// - `guilds`: the ids of the guilds; all other guilds are ignored
 public record DiscordSettings(
-        String apiUrl, Optional<String> gatewayUrl, Token token, Set<String> guilds, Network network) {
+        String apiUrl, Optional<String> gatewayUrl, DiscordToken token, Set<String> guilds, Network network) {
     public DiscordSettings {
         guilds = Set.copyOf(guilds);
     }
 
-    public DiscordSettings(String apiUrl, Optional<String> gatewayUrl, Token token, Set<String> guilds) {
+    public DiscordSettings(String apiUrl, Optional<String> gatewayUrl, DiscordToken token, Set<String> guilds) {
         this(apiUrl, gatewayUrl, token, guilds, Network.ofJava());
     }
 }

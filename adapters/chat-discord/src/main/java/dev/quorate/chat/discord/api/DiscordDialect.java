@@ -10,14 +10,14 @@ import java.util.Optional;
 
 /// Discord's limits and conventions for sending.
 public final class DiscordDialect implements ChatDialect {
-    /// `Buckets` follows the remaining calls that Discord reports for each route. These rates only make it rare to hit
-    /// that limit: about a message a second per channel, and in total far below a bot's 50 calls a second.
+    /// `RateLimitBuckets` follows the remaining calls that Discord reports for each route. These rates only make it
+    /// rare to hit that limit: about a message a second per channel, and in total far below a bot's 50 calls a second.
     private static final ChatLimits LIMITS = new ChatLimits(
             new Rate(Duration.ofMillis(1_100), 3),
             new Rate(Duration.ofSeconds(1), 5),
             new Rate(Duration.ofMillis(500), 5),
             new Rate(Duration.ofSeconds(1), 5),
-            FileUpload.LARGEST,
+            MultipartUpload.LARGEST,
             1_400);
 
     @Override
@@ -44,7 +44,7 @@ public final class DiscordDialect implements ChatDialect {
 
     @Override
     public boolean isOldMessage(String message, Instant now) {
-        return Long.parseUnsignedLong(MessageAt.of(message).id())
-                < MessageReader.snowflake(now.minus(Duration.ofHours(1)));
+        return Long.parseUnsignedLong(MessageRef.parse(message).id())
+                < DiscordHistory.firstSnowflakeAt(now.minus(Duration.ofHours(1)));
     }
 }

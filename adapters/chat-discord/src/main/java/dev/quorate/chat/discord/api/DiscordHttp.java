@@ -23,9 +23,9 @@ public final class DiscordHttp {
     /// OkHttp does not test an idle connection before a GET, so the first one after Discord has closed it fails.
     private final OkHttpClient reads;
 
-    DiscordHttp(Network network, Breaker breaker) {
+    DiscordHttp(Network network, CircuitBreaker breaker) {
         Set<okhttp3.Call> underWay = ConcurrentHashMap.newKeySet();
-        http = through(network)
+        http = clientBuilder(network)
                 .connectTimeout(CONNECT)
                 .readTimeout(READ)
                 .writeTimeout(READ)
@@ -34,7 +34,7 @@ public final class DiscordHttp {
                 .retryOnConnectionFailure(false)
                 .followRedirects(false)
                 .addInterceptor(breaker)
-                .addInterceptor(chain -> told(chain, underWay))
+                .addInterceptor(chain -> detectUnsent(chain, underWay))
                 .addNetworkInterceptor(chain -> {
                     underWay.add(chain.call());
                     return chain.proceed(chain.request());
@@ -44,7 +44,7 @@ public final class DiscordHttp {
     }
 
     /// Returns a builder for a client that uses the network's proxy and certificate authorities.
-    public static OkHttpClient.Builder through(Network network) {
+    public static OkHttpClient.Builder clientBuilder(Network network) {
         return new OkHttpClient.Builder()
                 .proxySelector(network.proxySelector())
                 .proxyAuthenticator((_, refusal) -> withProxyLogin(network, refusal))
@@ -72,21 +72,21 @@ public final class DiscordHttp {
         http.connectionPool().evictAll();
     }
 
-    private static Response told(Interceptor.Chain chain, Set<okhttp3.Call> underWay) throws IOException {
+    private static Response detectUnsent(Interceptor.Chain chain, Set<okhttp3.Call> underWay) throws IOException {
         try {
             return chain.proceed(chain.request());
         } catch (IOException e) {
-            throw underWay.contains(chain.call()) ? e : new NeverLeft(e);
+            throw underWay.contains(chain.call()) ? e : new NotSentException(e);
         } finally {
             underWay.remove(chain.call());
         }
     }
 
     /// No connection was established, so Discord has not received the call.
-    static final class NeverLeft extends IOException {
+    static final class NotSentException extends IOException {
         private static final long serialVersionUID = 1;
 
-        NeverLeft(IOException cause) {
+        NotSentException(IOException cause) {
             super(String.valueOf(cause.getMessage()), cause);
         }
     }

@@ -43,26 +43,26 @@ public record DiscordLocation(String channel, Kind kind, String at, String user)
         }
     }
 
-    public static DiscordLocation top(String channel, String message, String user) {
+    public static DiscordLocation atTopLevel(String channel, String message, String user) {
         return new DiscordLocation(channel, Kind.TOP, message, user);
     }
 
-    public static DiscordLocation thread(String channel, String thread, String user) {
+    public static DiscordLocation inThread(String channel, String thread, String user) {
         return new DiscordLocation(channel, Kind.THREAD, thread, user);
     }
 
-    public static DiscordLocation command(String channel, String interaction, String user) {
+    public static DiscordLocation ofCommand(String channel, String interaction, String user) {
         return new DiscordLocation(channel, Kind.COMMAND, interaction, user);
     }
 
-    public static DiscordLocation direct(String channel, String message, String user) {
+    public static DiscordLocation inDirectMessage(String channel, String message, String user) {
         return new DiscordLocation(channel, Kind.DIRECT, message, user);
     }
 
     /// Parses a place. Empty if it belongs to another chat or was not written by this class.
     public static Optional<DiscordLocation> of(Place place) {
         var parts = place.thread().split(":", -1);
-        var channel = channel(place);
+        var channel = channelOf(place);
         if (channel.isEmpty() || parts.length != 3 || !isId(parts[1]) || !isId(parts[2])) {
             return Optional.empty();
         }
@@ -75,14 +75,14 @@ public record DiscordLocation(String channel, Kind kind, String at, String user)
     }
 
     /// Returns the channel of a Discord room and ignores the thread. Only the room counts for the approver check.
-    public static Optional<String> channel(Place place) {
+    public static Optional<String> channelOf(Place place) {
         return Optional.of(place.room())
                 .filter(room -> room.startsWith(ROOM))
                 .map(room -> room.substring(ROOM.length()))
                 .filter(DiscordLocation::isId);
     }
 
-    public Place place() {
+    public Place toPlace() {
         return new Place(ROOM + channel, kind.word + ":" + at + ":" + user);
     }
 
@@ -93,7 +93,7 @@ public record DiscordLocation(String channel, Kind kind, String at, String user)
 
     /// Returns what this user said here, for the engine. `delivery` is the same if the chat delivers it again.
     public IncomingMessage toIncoming(String text, IncomingMessage.Addressing addressing, String delivery) {
-        return new IncomingMessage(new People.Account(CHAT, user), place(), text, addressing, Optional.of(delivery));
+        return new IncomingMessage(new People.Account(CHAT, user), toPlace(), text, addressing, Optional.of(delivery));
     }
 
     /// Like `toIncoming`, for a slash command or a click, which is always meant for the bot.

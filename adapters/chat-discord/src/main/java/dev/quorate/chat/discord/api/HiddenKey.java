@@ -21,24 +21,24 @@ final class HiddenKey {
 
     private HiddenKey() {}
 
-    static String below(String content, MessageKey key) {
-        return content + hidden(print(key));
+    static String appendKey(String content, MessageKey key) {
+        return content + hide(format(key));
     }
 
     /// Takes printable ASCII.
-    static String hidden(String text) {
+    static String hide(String text) {
         return text.chars().mapToObj(c -> Character.toString(TAGS + c)).collect(Collectors.joining());
     }
 
     /// Returns what is hidden in the text, and nothing else of it.
-    static String hiddenIn(String text) {
+    static String reveal(String text) {
         return text.codePoints()
                 .filter(c -> c > TAGS && c < TAGS + 0x7f)
                 .mapToObj(c -> Character.toString(c - TAGS))
                 .collect(Collectors.joining());
     }
 
-    private static String print(MessageKey key) {
+    private static String format(MessageKey key) {
         var print = new StringBuilder().append(key.entry());
         for (var more : key.with()) {
             var distance = more - key.entry();
@@ -50,8 +50,8 @@ final class HiddenKey {
     }
 
     /// Returns the key in a message's text, or empty if it has none.
-    static Optional<MessageKey> key(String content) {
-        var hidden = hiddenIn(content);
+    static Optional<MessageKey> findKey(String content) {
+        var hidden = reveal(content);
         var line = hidden.isEmpty() ? content.substring(content.lastIndexOf('\n') + 1) : BEGIN + hidden;
         if (!line.startsWith(BEGIN)) {
             return Optional.empty();
@@ -72,7 +72,7 @@ final class HiddenKey {
 
     /// Returns a nonce of at most 25 characters, the same for the same message and place. It keeps a retry within the
     /// next minutes from posting twice.
-    static String nonce(String... about) {
+    static String nonceFor(String... about) {
         var hash = Fingerprint.sha256(String.join("\n", about));
         return new BigInteger(hash.substring(0, 2 * NONCE_BYTES), 16).toString(32);
     }

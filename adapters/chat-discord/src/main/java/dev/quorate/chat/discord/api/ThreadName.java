@@ -17,22 +17,22 @@ final class ThreadName {
     private ThreadName() {}
 
     /// - `message`: the reply to the lookup of the root message, which may have failed
-    static String of(Reply message) {
-        var name = message instanceof Reply.Done(var body) ? name(body) : "";
-        return name.isBlank() ? UNNAMED : cut(name);
+    static String of(RestReply message) {
+        var name = message instanceof RestReply.Done(var body) ? nameFor(body) : "";
+        return name.isBlank() ? UNNAMED : truncate(name);
     }
 
-    private static String name(JsonNode message) {
-        var title = Payloads.text(message).lines().findFirst().orElse("");
-        var plan = digest(message).map(digest -> "plan " + digest.substring(0, BRIEF) + ": ");
+    private static String nameFor(JsonNode message) {
+        var title = DiscordPayloads.readText(message).lines().findFirst().orElse("");
+        var plan = findDigest(message).map(digest -> "plan " + digest.substring(0, BRIEF) + ": ");
         if (plan.isEmpty()) {
-            return plain(title);
+            return stripMarkdown(title);
         }
         var colon = title.indexOf(": ");
-        return plan.get() + plain(colon < 0 ? title : title.substring(colon + 2));
+        return plan.get() + stripMarkdown(colon < 0 ? title : title.substring(colon + 2));
     }
 
-    private static Optional<String> digest(JsonNode message) {
+    private static Optional<String> findDigest(JsonNode message) {
         return message.findValues("custom_id").stream()
                 .map(id -> DIGEST.matcher(id.asText()))
                 .filter(Matcher::matches)
@@ -41,11 +41,11 @@ final class ThreadName {
     }
 
     /// Names have no markdown.
-    private static String plain(String markdown) {
+    private static String stripMarkdown(String markdown) {
         return MARKS.matcher(markdown).replaceAll("").strip();
     }
 
-    private static String cut(String name) {
+    private static String truncate(String name) {
         if (name.length() <= MOST) {
             return name;
         }

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.inbound;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.quorate.chat.discord.api.DiscordLocation;
-import dev.quorate.chat.discord.api.Tokens;
+import dev.quorate.chat.discord.api.InteractionTokens;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,17 +28,17 @@ final class Acknowledger {
 
     private static final int MOST = 10_000;
 
-    private final Tokens tokens;
+    private final InteractionTokens tokens;
     private final Cache<String, Boolean> answered =
             Caffeine.newBuilder().maximumSize(MOST).build();
 
-    Acknowledger(Tokens tokens) {
+    Acknowledger(InteractionTokens tokens) {
         this.tokens = tokens;
     }
 
     /// Notes that an interaction is about to be handled and will be answered shortly.
     void expect(DiscordLocation location) {
-        tokens.expect(location);
+        tokens.markPending(location);
     }
 
     /// Acknowledges the interaction without showing anything.
@@ -73,7 +73,7 @@ final class Acknowledger {
     }
 
     private void keep(Interaction interaction, DiscordLocation location) {
-        tokens.keep(location, interaction.getJDA().getSelfUser().getApplicationId(), interaction.getToken());
+        tokens.remember(location, interaction.getJDA().getSelfUser().getApplicationId(), interaction.getToken());
     }
 
     /// Sends the answer. Discord may deliver twice but accepts one answer, so a second copy is ignored unless the
@@ -82,18 +82,18 @@ final class Acknowledger {
     /// - `expected`: where a private reply may be waiting for the token; it waits no longer, whatever Discord says
     private void send(Interaction interaction, RestAction<?> answer, Optional<DiscordLocation> expected) {
         if (answered.asMap().putIfAbsent(interaction.getId(), true) != null) {
-            expected.ifPresent(tokens::settle);
+            expected.ifPresent(tokens::clearPending);
             return;
         }
         answer.queue(
                 _ -> {
                     expected.ifPresent(location -> keep(interaction, location));
-                    expected.ifPresent(tokens::settle);
+                    expected.ifPresent(tokens::clearPending);
                 },
                 why -> {
                     answered.invalidate(interaction.getId());
                     lost(why);
-                    expected.ifPresent(tokens::settle);
+                    expected.ifPresent(tokens::clearPending);
                 });
     }
 

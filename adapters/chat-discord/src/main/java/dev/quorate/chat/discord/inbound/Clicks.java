@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
-import dev.quorate.chat.discord.api.MessageAt;
+import dev.quorate.chat.discord.api.MessageRef;
 import dev.quorate.chat.discord.cards.ButtonTag;
 import dev.quorate.chat.discord.cards.Modals;
 import dev.quorate.core.delivery.channel.MessageIndex;
@@ -146,9 +146,9 @@ record Clicks(
     }
 
     private static boolean isThere(CardLocation card, Origin.Room room, String message) {
-        var at = MessageAt.of(card.id());
+        var at = MessageRef.parse(card.id());
         return card.channel().equals(room.channel())
-                && at.in(card.channel()).equals(room.within())
+                && at.containingChannel(card.channel()).equals(room.within())
                 && at.id().equals(message);
     }
 }

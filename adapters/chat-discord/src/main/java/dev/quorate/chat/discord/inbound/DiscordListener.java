@@ -1,8 +1,8 @@
 package dev.quorate.chat.discord.inbound;
 
-import dev.quorate.chat.discord.api.Breaker;
-import dev.quorate.chat.discord.api.Rest;
-import dev.quorate.chat.discord.api.Tokens;
+import dev.quorate.chat.discord.api.CircuitBreaker;
+import dev.quorate.chat.discord.api.DiscordRest;
+import dev.quorate.chat.discord.api.InteractionTokens;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.port.Clock;
@@ -21,7 +21,7 @@ public record DiscordListener(
         MessageHandler handler,
         MessageIndex messageIndex,
         Forms forms,
-        Tokens tokens,
+        InteractionTokens tokens,
         Clock clock) {
     public DiscordListener {
         guilds = Set.copyOf(guilds);
@@ -29,7 +29,7 @@ public record DiscordListener(
     }
 
     /// Creates the gateway. Throws if the commands exceed Discord's limits.
-    public Gateway through(Gateway.Address address, Rest rest, Breaker breaker) {
+    public Gateway through(Gateway.Address address, DiscordRest rest, CircuitBreaker breaker) {
         var tree = new CommandTree(offers);
         tree.inGuild();
         var answers = new Acknowledger(tokens);

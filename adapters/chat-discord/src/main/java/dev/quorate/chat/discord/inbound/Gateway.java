@@ -1,11 +1,11 @@
 package dev.quorate.chat.discord.inbound;
 
 import com.neovisionaries.ws.client.WebSocketFactory;
-import dev.quorate.chat.discord.api.Breaker;
+import dev.quorate.chat.discord.api.CircuitBreaker;
 import dev.quorate.chat.discord.api.DiscordHttp;
-import dev.quorate.chat.discord.api.Rest;
-import dev.quorate.chat.discord.api.SessionStarts;
-import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.api.DiscordRest;
+import dev.quorate.chat.discord.api.DiscordToken;
+import dev.quorate.chat.discord.api.SessionStartLimit;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.delivery.chat.Reconnector;
 import dev.quorate.core.delivery.chat.Result;
@@ -49,7 +49,7 @@ public final class Gateway implements AutoCloseable {
     ///
     /// - `apiUrl`: the base of the REST API with its slash
     /// - `gatewayUrl`: replaces Discord's own gateway URL
-    public record Address(String apiUrl, Optional<String> gatewayUrl, Token token, Network network) {
+    public record Address(String apiUrl, Optional<String> gatewayUrl, DiscordToken token, Network network) {
         public static final String OWN = "wss://gateway.discord.gg/";
 
         String gateway() {
@@ -58,7 +58,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private final Address address;
-    private final Breaker breaker;
+    private final CircuitBreaker breaker;
     private final Sessions sessions;
     private final EventListener reception;
     private final Clock clock;
@@ -68,12 +68,13 @@ public final class Gateway implements AutoCloseable {
     /// report its end when the next is already running.
     private BlockingQueue<Integer> end = new ArrayBlockingQueue<>(1);
 
-    Gateway(Address address, Rest rest, Breaker breaker, EventListener reception, Clock clock) {
+    Gateway(Address address, DiscordRest rest, CircuitBreaker breaker, EventListener reception, Clock clock) {
         this.address = address;
         this.breaker = breaker;
         this.reception = reception;
         this.clock = clock;
-        sessions = new Sessions(address.gateway(), new IdentifyBudget(() -> SessionStarts.left(rest), clock), clock);
+        sessions =
+                new Sessions(address.gateway(), new IdentifyBudget(() -> SessionStartLimit.fetch(rest), clock), clock);
         reconnector = new Reconnector("Discord", clock);
     }
 
@@ -158,7 +159,8 @@ public final class Gateway implements AutoCloseable {
                         address.token().secret(),
                         EnumSet.of(GatewayIntent.GUILD_MESSAGES, GatewayIntent.DIRECT_MESSAGES))
                 .setRestConfig(new RestConfig().setBaseUrl(address.apiUrl()))
-                .setHttpClientBuilder(DiscordHttp.through(address.network()).addInterceptor(breaker))
+                .setHttpClientBuilder(
+                        DiscordHttp.clientBuilder(address.network()).addInterceptor(breaker))
                 .setSessionController(sessions)
                 .setWebsocketFactory(sockets())
                 .enableCache(CacheFlag.ROLE_TAGS)

@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.inbound;
 
-import dev.quorate.chat.discord.api.SessionStarts;
+import dev.quorate.chat.discord.api.SessionStartLimit;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -19,13 +19,13 @@ final class IdentifyBudget {
     /// Discord accepts one new session every five seconds.
     private static final Duration APART = Duration.ofMillis(5_500);
 
-    private final Supplier<Optional<SessionStarts>> discords;
+    private final Supplier<Optional<SessionStartLimit>> discords;
     private final Clock clock;
     private final RateLimiter starts = new RateLimiter(EACH, AT_ONCE);
     private final RateLimiter spacing = new RateLimiter(APART, 1);
 
     /// `discords` returns how many session starts Discord still allows, or empty if Discord does not report it.
-    IdentifyBudget(Supplier<Optional<SessionStarts>> discords, Clock clock) {
+    IdentifyBudget(Supplier<Optional<SessionStartLimit>> discords, Clock clock) {
         this.discords = discords;
         this.clock = clock.monotonic();
     }
@@ -53,7 +53,7 @@ final class IdentifyBudget {
     }
 
     private Duration due() {
-        var left = discords.get().filter(limit -> limit.remaining() <= 0).map(SessionStarts::resetAfter);
+        var left = discords.get().filter(limit -> limit.remaining() <= 0).map(SessionStartLimit::resetAfter);
         if (left.isPresent()) {
             return longer(left.get(), Duration.ofSeconds(1));
         }

@@ -38,7 +38,7 @@ record Interactions(
         switch (Origin.of(command, guilds)) {
             case Origin.Room room -> said(command, room.commanded(command.getId(), user.getId()), sentence.get());
             case Origin.Direct(var channel) ->
-                said(command, DiscordLocation.direct(channel, command.getId(), user.getId()), sentence.get());
+                said(command, DiscordLocation.inDirectMessage(channel, command.getId(), user.getId()), sentence.get());
             case Origin.Elsewhere _ -> answers.refused(command, NOT_HERE);
         }
     }

@@ -24,13 +24,13 @@ sealed interface Origin {
         /// Returns where to answer an interaction that has no message.
         DiscordLocation commanded(String interaction, String user) {
             return isThread()
-                    ? DiscordLocation.thread(channel, within, user)
-                    : DiscordLocation.command(channel, interaction, user);
+                    ? DiscordLocation.inThread(channel, within, user)
+                    : DiscordLocation.ofCommand(channel, interaction, user);
         }
 
         /// Returns the thread that contains the message, or else the message's own thread, which has its id.
         DiscordLocation below(String message, String user) {
-            return DiscordLocation.thread(channel, isThread() ? within : message, user);
+            return DiscordLocation.inThread(channel, isThread() ? within : message, user);
         }
     }
 
@@ -44,9 +44,9 @@ sealed interface Origin {
     default Optional<DiscordLocation> locate(String message, String user) {
         return switch (this) {
             case Room room
-            when room.isThread() -> Optional.of(DiscordLocation.thread(room.channel(), room.within(), user));
-            case Room room -> Optional.of(DiscordLocation.top(room.channel(), message, user));
-            case Direct(var channel) -> Optional.of(DiscordLocation.direct(channel, message, user));
+            when room.isThread() -> Optional.of(DiscordLocation.inThread(room.channel(), room.within(), user));
+            case Room room -> Optional.of(DiscordLocation.atTopLevel(room.channel(), message, user));
+            case Direct(var channel) -> Optional.of(DiscordLocation.inDirectMessage(channel, message, user));
             case Elsewhere _ -> Optional.empty();
         };
     }

@@ -36,7 +36,7 @@ final class ClientFaultsTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final Random random = new Random(SEED);
     private FakeDiscord discord;
-    private Rest rest;
+    private DiscordRest rest;
     private DiscordClient chatClient;
     private int unsure;
     private int restarts;
@@ -49,8 +49,13 @@ final class ClientFaultsTest {
     }
 
     private void begin() {
-        rest = new Rest(discord.apiUrl(), new Token(FakeDiscord.TOKEN), Network.ofJava(), new Breaker(clock), clock);
-        chatClient = new DiscordClient(rest, new Tokens(clock));
+        rest = new DiscordRest(
+                discord.apiUrl(),
+                new DiscordToken(FakeDiscord.TOKEN),
+                Network.ofJava(),
+                new CircuitBreaker(clock),
+                clock);
+        chatClient = new DiscordClient(rest, new InteractionTokens(clock));
     }
 
     @AfterEach
@@ -73,7 +78,7 @@ final class ClientFaultsTest {
 
         assertThat(lines(card))
                 .isEqualTo(IntStream.rangeClosed(2, ENTRIES)
-                        .mapToObj(outboxEntry -> HiddenKey.below("line " + outboxEntry, MessageKey.of(outboxEntry)))
+                        .mapToObj(outboxEntry -> HiddenKey.appendKey("line " + outboxEntry, MessageKey.of(outboxEntry)))
                         .toList());
         assertThat(discord.messages(ROOM))
                 .singleElement()
@@ -105,7 +110,8 @@ final class ClientFaultsTest {
         delivered(Optional.of(card), Texts.line("line 3"), MessageKey.of(3));
         assertThat(lines(card))
                 .containsExactly(
-                        HiddenKey.below("line 2", MessageKey.of(2)), HiddenKey.below("line 3", MessageKey.of(3)));
+                        HiddenKey.appendKey("line 2", MessageKey.of(2)),
+                        HiddenKey.appendKey("line 3", MessageKey.of(3)));
         assertThat(discord.violations()).isEmpty();
     }
 

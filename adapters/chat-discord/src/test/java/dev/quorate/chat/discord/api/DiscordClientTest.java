@@ -40,10 +40,10 @@ final class DiscordClientTest {
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final Instant begun = clock.now();
-    private final Tokens tokens = new Tokens(clock);
+    private final InteractionTokens tokens = new InteractionTokens(clock);
     private long entryNumber = 811;
     private FakeDiscord discord;
-    private Rest rest;
+    private DiscordRest rest;
     private DiscordClient chatClient;
 
     @BeforeEach
@@ -55,8 +55,13 @@ final class DiscordClientTest {
         chatClient = new DiscordClient(rest, tokens);
     }
 
-    private Rest rest() {
-        return new Rest(discord.apiUrl(), new Token(FakeDiscord.TOKEN), Network.ofJava(), new Breaker(clock), clock);
+    private DiscordRest rest() {
+        return new DiscordRest(
+                discord.apiUrl(),
+                new DiscordToken(FakeDiscord.TOKEN),
+                Network.ofJava(),
+                new CircuitBreaker(clock),
+                clock);
     }
 
     @AfterEach
@@ -84,8 +89,8 @@ final class DiscordClientTest {
         assertThat(words(card))
                 .containsExactly(
                         "",
-                        HiddenKey.below("step 1", MessageKey.of(813)),
-                        HiddenKey.below("step 2", MessageKey.of(814)));
+                        HiddenKey.appendKey("step 1", MessageKey.of(813)),
+                        HiddenKey.appendKey("step 2", MessageKey.of(814)));
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -104,7 +109,7 @@ final class DiscordClientTest {
 
         var edited = discord.messages(ROOM).getLast();
         assertThat(edited.findValues("custom_id")).hasSize(buttons);
-        assertThat(Payloads.text(edited)).contains("prod is degraded");
+        assertThat(DiscordPayloads.readText(edited)).contains("prod is degraded");
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -146,7 +151,9 @@ final class DiscordClientTest {
         posted(Optional.of(card), Texts.line("step 3"));
         assertThat(discord.calls()).isEqualTo(calls + 1);
         assertThat(words(ROOM))
-                .endsWith(HiddenKey.below("step 2", MessageKey.of(814)), HiddenKey.below("step 3", MessageKey.of(815)));
+                .endsWith(
+                        HiddenKey.appendKey("step 2", MessageKey.of(814)),
+                        HiddenKey.appendKey("step 3", MessageKey.of(815)));
     }
 
     @ParameterizedTest
@@ -158,7 +165,7 @@ final class DiscordClientTest {
         var card = posted(Optional.empty(), Texts.card("Running"));
         var line = posted(Optional.of(card), Texts.line("step 1"));
         assertThat(DiscordLocation.isId(line)).isTrue();
-        assertThat(words(ROOM)).endsWith(HiddenKey.below("step 1", MessageKey.of(813)));
+        assertThat(words(ROOM)).endsWith(HiddenKey.appendKey("step 1", MessageKey.of(813)));
         discord.stage().permit(ROOM, missing);
         var next = posted(Optional.empty(), Texts.card("Running"));
         assertThat(posted(Optional.of(next), Texts.line("step 1"))).startsWith(next + "/");
@@ -189,7 +196,7 @@ final class DiscordClientTest {
         var line = posted(Optional.of(card), Texts.line("all of the plan"));
         assertThat(chatClient.stillExist(ROOM, Optional.of(card), List.of(card, line)))
                 .isEqualTo(done());
-        discord.stage().deleteMessage(card, MessageAt.of(line).id());
+        discord.stage().deleteMessage(card, MessageRef.parse(line).id());
         assertThat(chatClient.stillExist(ROOM, Optional.of(card), List.of(card, line)))
                 .isEqualTo(new Result.Done<>(false));
         discord.faults().outage(true);
@@ -199,9 +206,9 @@ final class DiscordClientTest {
 
     @Test
     void a_card_of_an_earlier_version_counts_once_it_is_laid_out_again() {
-        var body = Payloads.object().put("content", "prod-eu waiting for approval.");
+        var body = DiscordPayloads.newObject().put("content", "prod-eu waiting for approval.");
         body.putArray("embeds").addObject().put("title", "Waiting").put("description", "the steps");
-        var posted = (Reply.Done) rest.call(Call.post("channels/{}/messages", body, ROOM));
+        var posted = (RestReply.Done) rest.call(RestCall.post("channels/{}/messages", body, ROOM));
         var card = posted.body().path("id").asText();
         assertThat(chatClient.stillExist(ROOM, Optional.empty(), List.of(card))).isEqualTo(new Result.Done<>(false));
         chatClient.update(ROOM, card, Texts.card("Waiting for approval"));
@@ -272,7 +279,7 @@ final class DiscordClientTest {
         var post = post(Optional.of(card), Texts.line("step 1"), MessageKey.of(900));
         assertThat(chatClient.post(post)).isInstanceOf(Result.Unreached.class);
         assertThat(chatClient.post(post)).isInstanceOf(Result.Done.class);
-        assertThat(words(card)).endsWith(HiddenKey.below("step 1", MessageKey.of(900)));
+        assertThat(words(card)).endsWith(HiddenKey.appendKey("step 1", MessageKey.of(900)));
     }
 
     @Test
@@ -293,7 +300,7 @@ final class DiscordClientTest {
 
     @Test
     void only_what_we_said_ourselves_is_ours_however_much_was_said() {
-        discord.person(ANN).writes(ROOM, HiddenKey.below("me too", MessageKey.of(812)));
+        discord.person(ANN).writes(ROOM, HiddenKey.appendKey("me too", MessageKey.of(812)));
         for (var n = 0; n < 230; n++) {
             discord.person(ANN).writes(ROOM, "noise " + n);
         }
@@ -424,11 +431,11 @@ final class DiscordClientTest {
 
     @Test
     void a_token_that_discord_does_not_take_is_forgotten_and_the_word_posted_publicly() {
-        tokens.keep(DiscordLocation.top(ROOM, "1", ANN), FakeDiscord.APPLICATION, "no-such-token");
+        tokens.remember(DiscordLocation.atTopLevel(ROOM, "1", ANN), FakeDiscord.APPLICATION, "no-such-token");
         assertThat(chatClient.postEphemeral(ROOM, ANN, Optional.empty(), Texts.line("aloud")))
                 .isEqualTo(done());
         assertThat(words(ROOM)).contains("aloud");
-        assertThat(tokens.newest(ROOM, ANN)).isEmpty();
+        assertThat(tokens.findNewest(ROOM, ANN)).isEmpty();
     }
 
     @Test
@@ -498,10 +505,10 @@ final class DiscordClientTest {
     private void interacted() {
         var card = posted(Optional.empty(), Texts.card("Waiting for approval"));
         var click = discord.person(ANN).clicks(ROOM, card, Texts.APPROVE);
-        var heard =
-                Call.post("interactions/{}/{}/callback", Payloads.object().put("type", 6), click.id(), click.token());
-        assertThat(rest.call(heard.open())).isInstanceOf(Reply.Done.class);
-        tokens.keep(DiscordLocation.thread(ROOM, card, ANN), FakeDiscord.APPLICATION, click.token());
+        var heard = RestCall.post(
+                "interactions/{}/{}/callback", DiscordPayloads.newObject().put("type", 6), click.id(), click.token());
+        assertThat(rest.call(heard.withoutBotToken())).isInstanceOf(RestReply.Done.class);
+        tokens.remember(DiscordLocation.inThread(ROOM, card, ANN), FakeDiscord.APPLICATION, click.token());
     }
 
     private static Result<Boolean> done() {

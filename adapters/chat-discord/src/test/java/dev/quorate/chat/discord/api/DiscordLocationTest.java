@@ -16,7 +16,7 @@ final class DiscordLocationTest {
     @CsvSource({"top:31:80", "in:31:80", "cmd:31:80", "dm:31:80"})
     void a_location_is_read_as_it_was_written(String thread) {
         var place = new Place("discord:42", thread);
-        assertThat(DiscordLocation.of(place).map(DiscordLocation::place)).contains(place);
+        assertThat(DiscordLocation.of(place).map(DiscordLocation::toPlace)).contains(place);
     }
 
     @ParameterizedTest
@@ -31,31 +31,33 @@ final class DiscordLocationTest {
     void a_room_of_another_chat_or_shape_is_no_location() {
         assertThat(DiscordLocation.of(new Place("slack:42", "top:31:80"))).isEmpty();
         assertThat(DiscordLocation.of(new Place("discord:C42", "top:31:80"))).isEmpty();
-        assertThat(DiscordLocation.channel(new Place("discord:42", "whatever"))).contains("42");
-        assertThatThrownBy(() -> DiscordLocation.top("42", "31", "@everyone"))
+        assertThat(DiscordLocation.channelOf(new Place("discord:42", "whatever")))
+                .contains("42");
+        assertThatThrownBy(() -> DiscordLocation.atTopLevel("42", "31", "@everyone"))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void answers_go_where_it_was_asked_and_cards_into_the_thread_too() {
         var dialect = new DiscordDialect();
-        assertThat(dialect.originOf(DiscordLocation.top("42", "31", "80").place()))
+        assertThat(dialect.originOf(DiscordLocation.atTopLevel("42", "31", "80").toPlace()))
                 .contains(new CommandOrigin("80", Optional.empty(), Optional.empty()));
-        assertThat(dialect.originOf(DiscordLocation.command("42", "31", "80").place()))
+        assertThat(dialect.originOf(DiscordLocation.ofCommand("42", "31", "80").toPlace()))
                 .contains(new CommandOrigin("80", Optional.empty(), Optional.empty()));
-        assertThat(dialect.originOf(DiscordLocation.direct("42", "31", "80").place()))
+        assertThat(dialect.originOf(
+                        DiscordLocation.inDirectMessage("42", "31", "80").toPlace()))
                 .contains(new CommandOrigin("80", Optional.empty(), Optional.empty()));
-        assertThat(dialect.originOf(DiscordLocation.thread("42", "31", "80").place()))
+        assertThat(dialect.originOf(DiscordLocation.inThread("42", "31", "80").toPlace()))
                 .contains(new CommandOrigin("80", Optional.of("31"), Optional.of("31")));
         assertThat(dialect.originOf(new Place("discord:42", ""))).isEmpty();
     }
 
     @Test
     void a_message_in_a_thread_is_remembered_with_its_thread() {
-        assertThat(MessageAt.of("7/9")).isEqualTo(new MessageAt(Optional.of("7"), "9"));
-        assertThat(MessageAt.of("7/9").in("42")).isEqualTo("7");
-        assertThat(MessageAt.of("9").in("42")).isEqualTo("42");
-        assertThat(MessageAt.of("7/9")).hasToString("7/9");
-        assertThat(MessageAt.of("9")).hasToString("9");
+        assertThat(MessageRef.parse("7/9")).isEqualTo(new MessageRef(Optional.of("7"), "9"));
+        assertThat(MessageRef.parse("7/9").containingChannel("42")).isEqualTo("7");
+        assertThat(MessageRef.parse("9").containingChannel("42")).isEqualTo("42");
+        assertThat(MessageRef.parse("7/9")).hasToString("7/9");
+        assertThat(MessageRef.parse("9")).hasToString("9");
     }
 }

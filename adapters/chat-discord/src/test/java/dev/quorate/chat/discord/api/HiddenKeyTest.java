@@ -19,12 +19,13 @@ final class HiddenKeyTest {
                 new MessageKey(812, List.of(811L), "plain"),
                 MessageKey.of(0, "reminder 20261122-021140-7f3a91c2"));
         for (var key : keys) {
-            assertThat(HiddenKey.key(HiddenKey.below("step 1\nof 3", key))).contains(key);
-            assertThat(HiddenKey.key(HiddenKey.below("", key))).contains(key);
+            assertThat(HiddenKey.findKey(HiddenKey.appendKey("step 1\nof 3", key)))
+                    .contains(key);
+            assertThat(HiddenKey.findKey(HiddenKey.appendKey("", key))).contains(key);
         }
-        assertThat(HiddenKey.below("done", new MessageKey(812, List.of(813L), "tail")))
+        assertThat(HiddenKey.appendKey("done", new MessageKey(812, List.of(813L), "tail")))
                 .matches("done\\p{Cf}+");
-        assertThat(HiddenKey.key("done\n-# no. 812 +1 tail")).contains(new MessageKey(812, List.of(813L), "tail"));
+        assertThat(HiddenKey.findKey("done\n-# no. 812 +1 tail")).contains(new MessageKey(812, List.of(813L), "tail"));
     }
 
     @ParameterizedTest
@@ -41,27 +42,27 @@ final class HiddenKeyTest {
                 "-# no. 9999999999999999999"
             })
     void what_is_not_ours_is_no_key(String content) {
-        assertThat(HiddenKey.key(content)).isEmpty();
+        assertThat(HiddenKey.findKey(content)).isEmpty();
     }
 
     @Test
     void twelve_entry_numbers_of_a_long_life_fit_below_a_full_message() {
         var with =
                 LongStream.rangeClosed(1, 11).mapToObj(n -> 98_765_432L + 3 * n).toList();
-        var content = HiddenKey.below("x".repeat(1_800), new MessageKey(98_765_432L, with, "plain"));
+        var content = HiddenKey.appendKey("x".repeat(1_800), new MessageKey(98_765_432L, with, "plain"));
         assertThat(content).hasSizeLessThanOrEqualTo(2_000);
     }
 
     @Test
     void a_nonce_is_short_the_same_for_the_same_and_another_for_anything_else() {
-        assertThat(HiddenKey.nonce("42", "812", ""))
-                .isEqualTo(HiddenKey.nonce("42", "812", ""))
+        assertThat(HiddenKey.nonceFor("42", "812", ""))
+                .isEqualTo(HiddenKey.nonceFor("42", "812", ""))
                 .hasSizeLessThanOrEqualTo(25);
         assertThat(List.of(
-                        HiddenKey.nonce("42", "812", ""),
-                        HiddenKey.nonce("43", "812", ""),
-                        HiddenKey.nonce("42", "813", ""),
-                        HiddenKey.nonce("42", "812", "tail")))
+                        HiddenKey.nonceFor("42", "812", ""),
+                        HiddenKey.nonceFor("43", "812", ""),
+                        HiddenKey.nonceFor("42", "813", ""),
+                        HiddenKey.nonceFor("42", "812", "tail")))
                 .doesNotHaveDuplicates();
     }
 }

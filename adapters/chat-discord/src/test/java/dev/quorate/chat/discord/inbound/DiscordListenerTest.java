@@ -69,7 +69,7 @@ final class DiscordListenerTest {
         assertThat(listener.heard()).singleElement().satisfies(incoming -> {
             assertThat(incoming.text()).isEqualTo("replace member 10.0.1.2 because disk & <fan> died");
             assertThat(incoming.place())
-                    .isEqualTo(DiscordLocation.top(ROOM, message, ALICE).place());
+                    .isEqualTo(DiscordLocation.atTopLevel(ROOM, message, ALICE).toPlace());
             assertThat(incoming.account().toString()).isEqualTo("discord:" + ALICE);
             assertThat(incoming.manner()).isEqualTo(Addressing.ADDRESSED);
             assertThat(incoming.delivery()).contains("msg/" + message);
@@ -169,7 +169,7 @@ final class DiscordListenerTest {
 
         assertThat(used.awaitAnswer().path("type").asInt()).isEqualTo(4);
         assertThat(listener.heard().getFirst().place())
-                .isEqualTo(DiscordLocation.command(ROOM, used.id(), ALICE).place());
+                .isEqualTo(DiscordLocation.ofCommand(ROOM, used.id(), ALICE).toPlace());
         assertThat(discord.whispers(ROOM))
                 .singleElement()
                 .satisfies(whisper ->
@@ -206,7 +206,7 @@ final class DiscordListenerTest {
         assertThat(listener.heard()).singleElement().satisfies(incoming -> {
             assertThat(incoming.text()).isEqualTo("stop " + DIGEST);
             assertThat(incoming.place())
-                    .isEqualTo(DiscordLocation.thread(ROOM, card, ALICE).place());
+                    .isEqualTo(DiscordLocation.inThread(ROOM, card, ALICE).toPlace());
         });
         assertNothingForbidden();
     }

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.api.DiscordToken;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Person;
 import dev.quorate.core.delivery.chat.ConnectionState;
@@ -130,7 +130,7 @@ final class GatewayTest {
 
     @Test
     void a_token_that_is_not_good_is_said_once_with_what_to_do_and_not_tried_again() {
-        gateway = listener.gateway(discord, new WallClock(), new Token("another.token.altogether"));
+        gateway = listener.gateway(discord, new WallClock(), new DiscordToken("another.token.altogether"));
         gateway.start();
         Await.until("the refusal", () -> gateway.reach() instanceof ConnectionState.Refused);
         var calls = discord.calls();

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.discord.api.SessionStarts;
+import dev.quorate.chat.discord.api.SessionStartLimit;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +61,7 @@ final class IdentifyBudgetTest {
     void when_discord_lets_none_begin_it_is_not_tried_until_it_counts_again() throws InterruptedException {
         var reset = START.plus(Duration.ofHours(3));
         var budget = new IdentifyBudget(
-                () -> Optional.of(new SessionStarts(
+                () -> Optional.of(new SessionStartLimit(
                         clock.now().isBefore(reset) ? 0 : 1_000, Duration.between(clock.now(), reset))),
                 clock);
         budget.spend();

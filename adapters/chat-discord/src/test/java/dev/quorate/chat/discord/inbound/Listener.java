@@ -1,10 +1,10 @@
 package dev.quorate.chat.discord.inbound;
 
-import dev.quorate.chat.discord.api.Breaker;
+import dev.quorate.chat.discord.api.CircuitBreaker;
 import dev.quorate.chat.discord.api.DiscordLocation;
-import dev.quorate.chat.discord.api.Rest;
-import dev.quorate.chat.discord.api.Token;
-import dev.quorate.chat.discord.api.Tokens;
+import dev.quorate.chat.discord.api.DiscordRest;
+import dev.quorate.chat.discord.api.DiscordToken;
+import dev.quorate.chat.discord.api.InteractionTokens;
 import dev.quorate.chat.discord.cards.ButtonTag;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.cluster.ClusterState;
@@ -59,20 +59,27 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
     private final Map<String, CardLocation> cards = new HashMap<>();
     private final Map<String, CardLocation> onItsWay = new ConcurrentHashMap<>();
     private final Set<String> threads = new HashSet<>();
-    private Optional<Rest> rest = Optional.empty();
+    private Optional<DiscordRest> rest = Optional.empty();
     private volatile Runnable effort = () -> {};
 
     Gateway gateway(FakeDiscord discord, Clock clock) {
-        return gateway(discord, clock, new Token(FakeDiscord.TOKEN));
+        return gateway(discord, clock, new DiscordToken(FakeDiscord.TOKEN));
     }
 
-    Gateway gateway(FakeDiscord discord, Clock clock, Token token) {
-        var breaker = new Breaker(clock);
-        var calls = new Rest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
+    Gateway gateway(FakeDiscord discord, Clock clock, DiscordToken token) {
+        var breaker = new CircuitBreaker(clock);
+        var calls = new DiscordRest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
         rest = Optional.of(calls);
         var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
         return new DiscordListener(
-                        Set.of(FakeDiscord.GUILD), grammar().forms(), this, this, this, this, new Tokens(clock), clock)
+                        Set.of(FakeDiscord.GUILD),
+                        grammar().forms(),
+                        this,
+                        this,
+                        this,
+                        this,
+                        new InteractionTokens(clock),
+                        clock)
                 .through(address, calls, breaker);
     }
 
@@ -172,6 +179,6 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
 
     @Override
     public void close() {
-        rest.ifPresent(Rest::close);
+        rest.ifPresent(DiscordRest::close);
     }
 }

@@ -2,9 +2,9 @@ package dev.quorate.chat.discord.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.discord.api.Breaker;
-import dev.quorate.chat.discord.api.Rest;
-import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.api.CircuitBreaker;
+import dev.quorate.chat.discord.api.DiscordRest;
+import dev.quorate.chat.discord.api.DiscordToken;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.network.Network;
@@ -28,7 +28,7 @@ final class SessionEventsTest {
     private final Queue<Held> losses = new ConcurrentLinkedQueue<>();
     private final Queue<Held> resumes = new ConcurrentLinkedQueue<>();
     private FakeDiscord discord;
-    private Rest rest;
+    private DiscordRest rest;
     private Gateway gateway;
 
     private record Held(Thread thread, Semaphore gate) {
@@ -41,10 +41,10 @@ final class SessionEventsTest {
     @BeforeEach
     void connect() throws InterruptedException {
         var clock = new WallClock();
-        var token = new Token(FakeDiscord.TOKEN);
-        var breaker = new Breaker(clock);
+        var token = new DiscordToken(FakeDiscord.TOKEN);
+        var breaker = new CircuitBreaker(clock);
         discord = FakeDiscord.start(clock);
-        rest = new Rest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
+        rest = new DiscordRest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
         var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
         gateway = new Gateway(address, rest, breaker, this::receive, clock);
         gateway.start();

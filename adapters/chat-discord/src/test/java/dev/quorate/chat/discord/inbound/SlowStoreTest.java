@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.DiscordSettings;
-import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.api.DiscordToken;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
@@ -44,7 +44,7 @@ final class SlowStoreTest {
         var settings = new DiscordSettings(
                 discord.apiUrl(),
                 Optional.of(discord.gatewayUrl()),
-                new Token(FakeDiscord.TOKEN),
+                new DiscordToken(FakeDiscord.TOKEN),
                 Set.of(FakeDiscord.GUILD));
         var commands = new DiscordChat.SlashCommands(Listener.grammar().forms(), new Listener());
         var dependencies = new RemoteChat.Dependencies(

@@ -14,7 +14,7 @@ import net.dv8tion.jda.api.entities.Message.MessageFlag;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 
 /// Builds messages for Discord's REST API. Each lists the users to notify, so its text never notifies anybody.
-final class Payloads {
+final class DiscordPayloads {
     private static final JsonMapper JSON = new JsonMapper();
     /// The type of a component that is text.
     private static final int TEXT = 10;
@@ -25,24 +25,24 @@ final class Payloads {
     /// The number by which the sender tells two files of one title apart. People do not need it.
     private static final Pattern NUMBER = Pattern.compile(" \\((from )?\\d+\\)$");
 
-    private Payloads() {}
+    private DiscordPayloads() {}
 
-    static ObjectNode post(String channel, MessageCreateData message, MessageKey key) {
-        var body = whole(message, message.getMentionedUsers());
+    static ObjectNode forPost(String channel, MessageCreateData message, MessageKey key) {
+        var body = toJson(message, message.getMentionedUsers());
         if (message.isUsingComponentsV2()) {
             var last = (ObjectNode)
                     body.withArray("components").findParents("content").getLast();
-            last.put("content", HiddenKey.below(last.path("content").asText(), key));
+            last.put("content", HiddenKey.appendKey(last.path("content").asText(), key));
         } else {
-            body.put("content", HiddenKey.below(message.getContent(), key));
+            body.put("content", HiddenKey.appendKey(message.getContent(), key));
         }
-        return once(body, HiddenKey.nonce(channel, String.valueOf(key.entry()), key.part()));
+        return withNonce(body, HiddenKey.nonceFor(channel, String.valueOf(key.entry()), key.part()));
     }
 
     /// Builds an edit. Anything omitted would stay unchanged, buttons too. Every edit uses components, because any
     /// message can switch to components but none can switch back to plain content.
-    static ObjectNode edit(MessageCreateData message) {
-        var body = whole(message, List.of());
+    static ObjectNode forEdit(MessageCreateData message) {
+        var body = toJson(message, List.of());
         if (!message.isUsingComponentsV2()) {
             body.withArray("components").insertObject(0).put("type", TEXT).put("content", message.getContent());
         }
@@ -50,38 +50,38 @@ final class Payloads {
         return body.putNull("content").put("flags", MessageFlag.IS_COMPONENTS_V2.getValue());
     }
 
-    static ObjectNode whisper(MessageCreateData message) {
-        var body = whole(message, List.of());
+    static ObjectNode forEphemeral(MessageCreateData message) {
+        var body = toJson(message, List.of());
         return body.put("flags", body.path("flags").asInt() | MessageFlag.EPHEMERAL.getValue());
     }
 
-    static ObjectNode direct(String channel, MessageCreateData message) {
-        var body = whole(message, List.of());
-        return once(body, HiddenKey.nonce(channel, "direct", body.toString()));
+    static ObjectNode forDirectMessage(String channel, MessageCreateData message) {
+        var body = toJson(message, List.of());
+        return withNonce(body, HiddenKey.nonceFor(channel, "direct", body.toString()));
     }
 
     /// Builds the public fallback for a private reply.
-    static ObjectNode publicFallback(MessageCreateData message, String nonce) {
-        var body = whole(message, List.of());
+    static ObjectNode forPublicFallback(MessageCreateData message, String nonce) {
+        var body = toJson(message, List.of());
         body.put("flags", body.path("flags").asInt() | MessageFlag.NOTIFICATIONS_SUPPRESSED.getValue());
-        return once(body, nonce);
+        return withNonce(body, nonce);
     }
 
     /// - `title`: the first line, by which the message is recognized later
-    static ObjectNode file(String channel, String title, String comment) {
-        var body = object();
+    static ObjectNode forFile(String channel, String title, String comment) {
+        var body = newObject();
         var number = NUMBER.matcher(title);
         var line = number.find()
-                ? escaped(title.substring(0, number.start())) + HiddenKey.hidden(number.group())
-                : escaped(title);
+                ? escape(title.substring(0, number.start())) + HiddenKey.hide(number.group())
+                : escape(title);
         body.put("content", comment.isEmpty() ? line : line + "\n" + comment);
         body.put("flags", MessageFlag.NOTIFICATIONS_SUPPRESSED.getValue());
-        body.set("allowed_mentions", mentions(List.of()));
-        return once(body, HiddenKey.nonce(channel, "file", title));
+        body.set("allowed_mentions", allowedMentions(List.of()));
+        return withNonce(body, HiddenKey.nonceFor(channel, "file", title));
     }
 
     /// Returns all readable texts of the message, one below the other.
-    static String text(JsonNode message) {
+    static String readText(JsonNode message) {
         var texts = new ArrayList<String>();
         texts.add(message.path("content").asText());
         message.path("components").findValues("content").forEach(text -> texts.add(text.asText()));
@@ -89,24 +89,24 @@ final class Payloads {
     }
 
     /// Returns the file's title from the content of a message with a file.
-    static String title(String content) {
+    static String readFileTitle(String content) {
         var line = content.lines().findFirst().orElse("");
-        var hidden = HiddenKey.hiddenIn(line);
-        return ESCAPED.matcher(line.replace(HiddenKey.hidden(hidden), "")).replaceAll("$1") + hidden;
+        var hidden = HiddenKey.reveal(line);
+        return ESCAPED.matcher(line.replace(HiddenKey.hide(hidden), "")).replaceAll("$1") + hidden;
     }
 
-    static ObjectNode object() {
+    static ObjectNode newObject() {
         return JSON.createObjectNode();
     }
 
-    private static String escaped(String text) {
+    private static String escape(String text) {
         return SIGN.matcher(text).replaceAll("\\\\$1");
     }
 
-    private static ObjectNode whole(MessageCreateData message, Collection<String> rings) {
+    private static ObjectNode toJson(MessageCreateData message, Collection<String> userIds) {
         try {
             var given = JSON.readTree(message.toData().toJson());
-            var body = object();
+            var body = newObject();
             if (!message.isUsingComponentsV2()) {
                 body.put("content", message.getContent());
                 body.putArray("embeds");
@@ -115,21 +115,21 @@ final class Payloads {
                     "components",
                     given.path("components").isArray() ? given.get("components") : JSON.createArrayNode());
             body.put("flags", given.path("flags").asInt());
-            body.set("allowed_mentions", mentions(rings));
+            body.set("allowed_mentions", allowedMentions(userIds));
             return body;
         } catch (IOException e) {
             throw new UncheckedIOException("JDA writes JSON", e);
         }
     }
 
-    private static ObjectNode once(ObjectNode body, String nonce) {
+    private static ObjectNode withNonce(ObjectNode body, String nonce) {
         return body.put("nonce", nonce).put("enforce_nonce", true);
     }
 
-    private static ObjectNode mentions(Collection<String> rings) {
-        var mentions = object();
+    private static ObjectNode allowedMentions(Collection<String> userIds) {
+        var mentions = newObject();
         mentions.putArray("parse");
-        rings.forEach(mentions.putArray("users")::add);
+        userIds.forEach(mentions.putArray("users")::add);
         return mentions.put("replied_user", false);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /// Pure checks that refuse accounts and rooms that may not decide, with advice. Missing or unknown data in Discord's
 /// answer leads to a refusal. Source: discord-api-docs, developers/resources/{guild,user,channel}.mdx.
-final class AccountEligibility {
+final class DiscordEligibility {
     private static final String MEMBER = "Let a full member of this server do it.";
     private static final String ROOM =
             "Decide in a text channel of a server that the configuration names under guilds.";
@@ -34,14 +34,14 @@ final class AccountEligibility {
     /// The member is quarantined for a name or a tag that AutoMod blocks.
     private static final int MEMBER_IS_QUARANTINED = (1 << 7) | (1 << 10);
 
-    private AccountEligibility() {}
+    private DiscordEligibility() {}
 
-    static Optional<Refusal> aboutMember(JsonNode member, String id, Instant now) {
+    static Optional<Refusal> checkMember(JsonNode member, String id, Instant now) {
         var user = member.path("user");
         if (!id.equals(user.path("id").asText())) {
             return refuse("Discord told me of another account than I asked for.", MEMBER);
         }
-        if (isSet(user.path("bot")) || isSet(user.path("system")) || isProgram(user)) {
+        if (isSet(user.path("bot")) || isSet(user.path("system")) || isAppAccount(user)) {
             return refuse("This Discord account is a program.", MEMBER);
         }
         if (!member.path("joined_at").isTextual()) {
@@ -50,10 +50,10 @@ final class AccountEligibility {
         if (isSet(member.path("pending"))) {
             return refuse("This Discord account has not accepted the rules of the server yet.", MEMBER);
         }
-        if (isAny(member.path("flags"), MEMBER_IS_GUEST)) {
+        if (hasAnyFlag(member.path("flags"), MEMBER_IS_GUEST)) {
             return refuse("This Discord account is a guest.", MEMBER);
         }
-        if (isAny(member.path("flags"), MEMBER_IS_QUARANTINED)) {
+        if (hasAnyFlag(member.path("flags"), MEMBER_IS_QUARANTINED)) {
             return refuse("AutoMod holds this Discord account back.", MEMBER);
         }
         if (isTimedOut(member.path("communication_disabled_until"), now)) {
@@ -62,7 +62,7 @@ final class AccountEligibility {
         return Optional.empty();
     }
 
-    static Optional<Refusal> aboutRoom(JsonNode room, String id, Set<String> guilds) {
+    static Optional<Refusal> checkRoom(JsonNode room, String id, Set<String> guilds) {
         if (!id.equals(room.path("id").asText())) {
             return refuse("Discord told me of another channel than I asked for.", ROOM);
         }
@@ -80,7 +80,7 @@ final class AccountEligibility {
     }
 
     /// Checks the thread. `room` is the channel that should contain it, and has already passed its check.
-    static Optional<Refusal> aboutThread(JsonNode thread, JsonNode room) {
+    static Optional<Refusal> checkThread(JsonNode thread, JsonNode room) {
         if (thread.path("type").asInt(-1) == PRIVATE_THREAD) {
             return refuse("Nothing is decided in private threads: not everybody here would see it.", ROOM);
         }
@@ -94,7 +94,7 @@ final class AccountEligibility {
         return Optional.empty();
     }
 
-    static Optional<Refusal> notAMember() {
+    static Optional<Refusal> refuseNonMember() {
         return refuse("This Discord account is not a member of this server.", MEMBER);
     }
 
@@ -103,13 +103,13 @@ final class AccountEligibility {
         return !flag.isMissingNode() && !flag.isNull() && (!flag.isBoolean() || flag.asBoolean());
     }
 
-    private static boolean isProgram(JsonNode user) {
-        return isAny(user.path("flags"), USER_IS_PROGRAM)
-                || isAny(user.path("public_flags"), USER_IS_PROGRAM)
+    private static boolean isAppAccount(JsonNode user) {
+        return hasAnyFlag(user.path("flags"), USER_IS_PROGRAM)
+                || hasAnyFlag(user.path("public_flags"), USER_IS_PROGRAM)
                 || user.path("discriminator").asText().equals("0000");
     }
 
-    private static boolean isAny(JsonNode flags, int wanted) {
+    private static boolean hasAnyFlag(JsonNode flags, int wanted) {
         return !flags.isMissingNode() && (!flags.isIntegralNumber() || (flags.asLong() & wanted) != 0);
     }
 

@@ -17,7 +17,7 @@ import okio.Okio;
 /// Builds a message with a file's title and its attachments, each with a description. A long text is split into files
 /// of whole lines: Discord takes ten of 10 MiB each, and 25 MiB in all. Source: discord-api-docs,
 /// developers/reference.mdx and resources/message.mdx.
-final class FileUpload {
+final class MultipartUpload {
     private static final int PART = 8 * 1024 * 1024;
     private static final int PARTS = 3;
     private static final int LONGEST_LINE = 64 * 1024;
@@ -33,24 +33,24 @@ final class FileUpload {
     /// - `begin`, `length`: of the body, in bytes
     record Part(String name, long begin, long length) {}
 
-    private FileUpload() {}
+    private MultipartUpload() {}
 
     /// Streams the file while sending, because large files for several rooms at once would not fit into memory.
-    static RequestBody form(String channel, ChatClient.Upload file, FileBody from, List<Part> parts) {
-        var body = Payloads.file(channel, file.title(), file.comment());
+    static RequestBody buildForm(String channel, ChatClient.Upload file, FileBody from, List<Part> parts) {
+        var body = DiscordPayloads.forFile(channel, file.title(), file.comment());
         var form = new MultipartBody.Builder().setType(MultipartBody.FORM);
         form.addFormDataPart(
                 "payload_json",
                 null,
-                RequestBody.create(described(body, file, parts).toString(), JSON));
+                RequestBody.create(addAttachments(body, file, parts).toString(), JSON));
         for (var at = 0; at < parts.size(); at++) {
             var part = parts.get(at);
-            form.addFormDataPart("files[" + at + "]", part.name(), streamed(part, from));
+            form.addFormDataPart("files[" + at + "]", part.name(), streamingBody(part, from));
         }
         return form.build();
     }
 
-    private static ObjectNode described(ObjectNode body, ChatClient.Upload file, List<Part> parts) {
+    private static ObjectNode addAttachments(ObjectNode body, ChatClient.Upload file, List<Part> parts) {
         var words = file.altText().isEmpty() ? file.title() : file.altText();
         var attachments = body.putArray("attachments");
         for (var at = 0; at < parts.size(); at++) {
@@ -63,7 +63,7 @@ final class FileUpload {
         return body;
     }
 
-    private static RequestBody streamed(Part part, FileBody from) {
+    private static RequestBody streamingBody(Part part, FileBody from) {
         return new RequestBody() {
             @Override
             public MediaType contentType() {
@@ -86,7 +86,7 @@ final class FileUpload {
     }
 
     /// Splits the body. Each part but the last ends after a whole line, unless that line is longer than a part.
-    static List<Part> parts(String name, FileBody from) throws IOException {
+    static List<Part> splitIntoParts(String name, FileBody from) throws IOException {
         if (from.length() <= PART) {
             return List.of(new Part(name, 0, from.length()));
         }
@@ -98,18 +98,18 @@ final class FileUpload {
             for (var next = stream.read(); next >= 0; next = stream.read()) {
                 if (at - begin == PART) {
                     var end = lineEnd > begin ? lineEnd : at;
-                    parts.add(numbered(parts.size(), name, begin, end));
+                    parts.add(numberedPart(parts.size(), name, begin, end));
                     begin = end;
                 }
                 at++;
                 lineEnd = next == '\n' ? at : lineEnd;
             }
-            parts.add(numbered(parts.size(), name, begin, at));
+            parts.add(numberedPart(parts.size(), name, begin, at));
         }
         return List.copyOf(parts);
     }
 
-    private static Part numbered(int before, String name, long begin, long end) {
+    private static Part numberedPart(int before, String name, long begin, long end) {
         return new Part((before + 1) + "-" + name, begin, end - begin);
     }
 }

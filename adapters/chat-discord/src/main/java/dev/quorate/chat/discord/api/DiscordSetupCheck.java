@@ -16,11 +16,11 @@ import net.dv8tion.jda.api.Permission;
 
 /// Checks the setup before the bot runs: its token is valid, it is in its servers, and it has the permissions it needs
 /// in its rooms. Changes nothing and posts nothing.
-public final class SetupCheck extends ChatSetupCheck {
+public final class DiscordSetupCheck extends ChatSetupCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int FEW_SESSIONS = 50;
 
-    private final Rest rest;
+    private final DiscordRest rest;
     private final String apiUrl;
     private final Set<String> guilds;
 
@@ -29,7 +29,7 @@ public final class SetupCheck extends ChatSetupCheck {
 
     private final Map<String, JsonNode> selves = new HashMap<>();
 
-    private SetupCheck(Rest rest, String apiUrl, Set<String> guilds) {
+    private DiscordSetupCheck(DiscordRest rest, String apiUrl, Set<String> guilds) {
         this.rest = rest;
         this.apiUrl = apiUrl;
         this.guilds = guilds;
@@ -38,31 +38,36 @@ public final class SetupCheck extends ChatSetupCheck {
     /// Runs the checks. May take seconds.
     ///
     /// - `channels`: the ids of the rooms that clusters are bound to
-    public static List<SetupCheckResult> of(
-            String apiUrl, Network network, Token token, Set<String> guilds, List<String> channels, Clock clock) {
-        try (var rest = new Rest(apiUrl, token, network, new Breaker(clock), clock)) {
-            var check = new SetupCheck(rest, apiUrl, Set.copyOf(guilds));
-            check.examine(channels);
+    public static List<SetupCheckResult> run(
+            String apiUrl,
+            Network network,
+            DiscordToken token,
+            Set<String> guilds,
+            List<String> channels,
+            Clock clock) {
+        try (var rest = new DiscordRest(apiUrl, token, network, new CircuitBreaker(clock), clock)) {
+            var check = new DiscordSetupCheck(rest, apiUrl, Set.copyOf(guilds));
+            check.checkAll(channels);
             return check.results();
         }
     }
 
-    private void examine(List<String> channels) {
-        var us = asked("token", Call.get("users/@me"));
+    private void checkAll(List<String> channels) {
+        var us = tryCall("token", RestCall.get("users/@me"));
         if (us.isEmpty()) {
             return;
         }
         reportGood("token: we are " + us.get().path("username").asText());
-        application();
-        sessions();
+        checkApplication();
+        checkSessionLimit();
         guilds.stream()
                 .sorted()
-                .forEach(guild -> server(guild, us.get().path("id").asText()));
-        checkRooms(channels, this::room, "check by hand that the bot is in the others and may write there");
+                .forEach(guild -> checkServer(guild, us.get().path("id").asText()));
+        checkRooms(channels, this::checkRoom, "check by hand that the bot is in the others and may write there");
     }
 
-    private void application() {
-        asked("application", Call.get("applications/@me")).ifPresent(app -> {
+    private void checkApplication() {
+        tryCall("application", RestCall.get("applications/@me")).ifPresent(app -> {
             if (app.path("interactions_endpoint_url").isTextual()) {
                 reportBad(
                         "application: its interactions go to "
@@ -79,8 +84,8 @@ public final class SetupCheck extends ChatSetupCheck {
     }
 
     /// Discord revokes the token of a bot that starts too many sessions in a day.
-    private void sessions() {
-        asked("gateway", Call.get("gateway/bot")).ifPresent(gateway -> {
+    private void checkSessionLimit() {
+        tryCall("gateway", RestCall.get("gateway/bot")).ifPresent(gateway -> {
             var limit = gateway.path("session_start_limit");
             var left = limit.path("remaining").asInt();
             if (left < FEW_SESSIONS) {
@@ -93,83 +98,87 @@ public final class SetupCheck extends ChatSetupCheck {
         });
     }
 
-    private void server(String guild, String self) {
-        var server = asked("server " + guild, Call.get("guilds/{}", guild));
+    private void checkServer(String guild, String self) {
+        var server = tryCall("server " + guild, RestCall.get("guilds/{}", guild));
         var member = server.isEmpty()
                 ? Optional.<JsonNode>empty()
-                : asked("server " + guild, Call.get("guilds/{}/members/{}", guild, self));
+                : tryCall("server " + guild, RestCall.get("guilds/{}/members/{}", guild, self));
         if (member.isEmpty()) {
             return;
         }
         servers.put(guild, server.get());
         selves.put(guild, member.get());
         reportGood("server " + guild + ": I am in " + server.get().path("name").asText());
-        if (Permissions.has(
-                Permissions.of(server.get(), member.get(), MissingNode.getInstance()), Permission.ADMINISTRATOR)) {
+        if (DiscordPermissions.has(
+                DiscordPermissions.effectivePermissions(server.get(), member.get(), MissingNode.getInstance()),
+                Permission.ADMINISTRATOR)) {
             reportPoor(
                     "server " + guild + ": the bot is an administrator",
                     "remove Administrator from its role, so that a stolen token can do less");
         }
     }
 
-    private void room(String channel) {
-        asked("room " + channel, Call.get("channels/{}", channel))
-                .ifPresent(room -> AccountEligibility.aboutRoom(room, channel, guilds)
+    private void checkRoom(String channel) {
+        tryCall("room " + channel, RestCall.get("channels/{}", channel))
+                .ifPresent(room -> DiscordEligibility.checkRoom(room, channel, guilds)
                         .ifPresentOrElse(
                                 doubt -> reportBad("room " + channel + ": " + doubt.why(), doubt.instead()),
-                                () -> permissions(channel, room)));
+                                () -> checkPermissions(channel, room)));
     }
 
-    private void permissions(String channel, JsonNode room) {
+    private void checkPermissions(String channel, JsonNode room) {
         var guild = room.path("guild_id").asText();
         var server = servers.get(guild);
         var self = selves.get(guild);
         if (server == null || self == null) {
             return;
         }
-        var may = Permissions.of(server, self, room);
+        var may = DiscordPermissions.effectivePermissions(server, self, room);
         var where = "room " + channel + " (#" + room.path("name").asText() + ")";
-        var missing = missing(may, Permissions.needed());
-        var threads = missing(may, Permissions.forThreads());
+        var missing = missingPermissions(may, DiscordPermissions.needed());
+        var threads = missingPermissions(may, DiscordPermissions.forThreads());
         if (missing.isEmpty() && threads.isEmpty()) {
             reportGood(where + ": I have all permissions that I need");
         }
         missing.forEach(permission -> reportBad(
                 where + ": " + permission.getName() + " is missing, "
-                        + Permissions.needed().get(permission),
+                        + DiscordPermissions.needed().get(permission),
                 "give it to the bot's role there"));
         if (!threads.isEmpty()) {
             reportPoor(
-                    where + ": " + Permissions.names(threads) + " is missing, runs will be told in the channel itself",
+                    where + ": " + DiscordPermissions.joinNames(threads)
+                            + " is missing, runs will be told in the channel itself",
                     "give it to the bot's role there");
         }
     }
 
-    private static List<Permission> missing(long may, Map<Permission, String> needed) {
+    private static List<Permission> missingPermissions(long may, Map<Permission, String> needed) {
         return needed.keySet().stream()
-                .filter(permission -> !Permissions.has(may, permission))
+                .filter(permission -> !DiscordPermissions.has(may, permission))
                 .sorted()
                 .toList();
     }
 
-    private Optional<JsonNode> asked(String what, Call call) {
+    private Optional<JsonNode> tryCall(String what, RestCall call) {
         switch (rest.call(call, TIMEOUT)) {
-            case Reply.Done(var body) -> {
+            case RestReply.Done(var body) -> {
                 return Optional.of(body);
             }
-            case Reply.No no -> reportBad(what + ": Discord says " + Advice.error(no), advice(no));
-            case Reply.Later _ -> reportBad(what + ": Discord is rate-limiting the bot", "try again in a minute");
-            case Reply.Unreached _ ->
+            case RestReply.Refused refused ->
+                reportBad(what + ": Discord says " + DiscordErrors.describeError(refused), adviceFor(refused));
+            case RestReply.Later _ -> reportBad(what + ": Discord is rate-limiting the bot", "try again in a minute");
+            case RestReply.Unreached _ ->
                 reportBad(what + ": no answer from " + apiUrl, "check the network, or chats.discord.api-url");
-            case Reply.Unknown(var why) ->
+            case RestReply.Unknown(var why) ->
                 reportBad(what + ": no answer from " + apiUrl + " (" + why + ")", "try again in a minute");
         }
         return Optional.empty();
     }
 
-    private static String advice(Reply.No no) {
-        return no.isAny(Codes.UNKNOWN_GUILD) || (no.isAny(Codes.MISSING_ACCESS) && no.status() == 403)
+    private static String adviceFor(RestReply.Refused refused) {
+        return refused.hasCode(ErrorCodes.UNKNOWN_GUILD)
+                        || (refused.hasCode(ErrorCodes.MISSING_ACCESS) && refused.status() == 403)
                 ? "add the bot to that server and let it see the room, or correct the id in the configuration"
-                : Advice.whatToDo(no);
+                : DiscordErrors.adviceFor(refused);
     }
 }

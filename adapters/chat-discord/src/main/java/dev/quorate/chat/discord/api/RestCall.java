@@ -12,35 +12,36 @@ import okhttp3.RequestBody;
 /// - `route`: the path below the base, `{}` for each of the `ids`; logs show the route, never the ids
 /// - `query`: the part after the question mark; may be empty
 /// - `isOpen`: authenticated by a token in its path, and exempt from the global rate limit
-record Call(String method, String route, List<String> ids, String query, Optional<RequestBody> body, boolean isOpen) {
+record RestCall(
+        String method, String route, List<String> ids, String query, Optional<RequestBody> body, boolean isOpen) {
     private static final MediaType JSON = MediaType.get("application/json");
 
-    Call {
+    RestCall {
         ids = List.copyOf(ids);
     }
 
-    static Call get(String route, String... ids) {
-        return new Call("GET", route, List.of(ids), "", Optional.empty(), false);
+    static RestCall get(String route, String... ids) {
+        return new RestCall("GET", route, List.of(ids), "", Optional.empty(), false);
     }
 
-    static Call post(String route, ObjectNode body, String... ids) {
-        return new Call("POST", route, List.of(ids), "", json(body), false);
+    static RestCall post(String route, ObjectNode body, String... ids) {
+        return new RestCall("POST", route, List.of(ids), "", jsonBody(body), false);
     }
 
-    static Call patch(String route, ObjectNode body, String... ids) {
-        return new Call("PATCH", route, List.of(ids), "", json(body), false);
+    static RestCall patch(String route, ObjectNode body, String... ids) {
+        return new RestCall("PATCH", route, List.of(ids), "", jsonBody(body), false);
     }
 
-    Call with(RequestBody form) {
-        return new Call(method, route, ids, query, Optional.of(form), isOpen);
+    RestCall withBody(RequestBody form) {
+        return new RestCall(method, route, ids, query, Optional.of(form), isOpen);
     }
 
-    Call asking(String more) {
-        return new Call(method, route, ids, more, body, isOpen);
+    RestCall withQuery(String more) {
+        return new RestCall(method, route, ids, more, body, isOpen);
     }
 
-    Call open() {
-        return new Call(method, route, ids, query, body, true);
+    RestCall withoutBotToken() {
+        return new RestCall(method, route, ids, query, body, true);
     }
 
     /// Returns the method and route without the ids, because an id may be a secret.
@@ -58,7 +59,7 @@ record Call(String method, String route, List<String> ids, String query, Optiona
     }
 
     /// Returns what the route's rate limit is counted for: the first channel, guild or webhook in the path.
-    String major() {
+    String majorParameter() {
         return isOpen ? String.join("/", ids) : ids.isEmpty() ? "" : ids.getFirst();
     }
 
@@ -67,7 +68,7 @@ record Call(String method, String route, List<String> ids, String query, Optiona
         return name();
     }
 
-    private static Optional<RequestBody> json(JsonNode body) {
+    private static Optional<RequestBody> jsonBody(JsonNode body) {
         return Optional.of(RequestBody.create(body.toString(), JSON));
     }
 }

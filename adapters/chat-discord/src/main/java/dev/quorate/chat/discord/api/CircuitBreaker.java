@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /// Stops calling Discord long before Discord bans the address, which happens after 10,000 calls in ten minutes were
 /// refused with 401, 403 or 429. All clients of the process share one breaker, because Discord counts them together.
 /// Source: discord-api-docs, developers/topics/rate-limits.mdx.
-public final class Breaker implements Interceptor {
-    private static final Logger LOG = LoggerFactory.getLogger(Breaker.class);
+public final class CircuitBreaker implements Interceptor {
+    private static final Logger LOG = LoggerFactory.getLogger(CircuitBreaker.class);
     private static final int MOST = 100;
     private static final Duration WINDOW = Duration.ofMinutes(10);
     private static final Duration SHORTLY = Duration.ofSeconds(1);
@@ -28,7 +28,7 @@ public final class Breaker implements Interceptor {
     private int underWay;
     private Optional<Instant> open = Optional.empty();
 
-    public Breaker(Clock clock) {
+    public CircuitBreaker(Clock clock) {
         this.clock = clock.monotonic();
     }
 
@@ -40,37 +40,37 @@ public final class Breaker implements Interceptor {
 
     @Override
     public Response intercept(Chain chain) throws IOException {
-        begin();
+        admitCall();
         try {
             var answer = chain.proceed(chain.request());
             if (INVALID.contains(answer.code()) && !"shared".equals(answer.header("X-RateLimit-Scope"))) {
-                count(answer.code());
+                countRefusal(answer.code());
             }
             return answer;
         } finally {
-            end();
+            finishCall();
         }
     }
 
     /// Admits a call or throws. Calls in flight count toward the limit, because they may be refused too.
-    private synchronized void begin() throws Open {
+    private synchronized void admitCall() throws OpenException {
         var until = openUntil();
         if (until.isPresent()) {
-            throw new Open(until.get());
+            throw new OpenException(until.get());
         }
         var now = clock.now();
         invalid.removeIf(at -> !at.plus(WINDOW).isAfter(now));
         if (invalid.size() + underWay >= MOST) {
-            throw new Open(now.plus(SHORTLY));
+            throw new OpenException(now.plus(SHORTLY));
         }
         underWay++;
     }
 
-    private synchronized void end() {
+    private synchronized void finishCall() {
         underWay--;
     }
 
-    private synchronized void count(int status) {
+    private synchronized void countRefusal(int status) {
         var now = clock.now();
         invalid.addLast(now);
         if (invalid.size() >= MOST && openUntil().isEmpty()) {
@@ -87,12 +87,12 @@ public final class Breaker implements Interceptor {
     }
 
     /// The call was not made.
-    static final class Open extends IOException {
+    static final class OpenException extends IOException {
         private static final long serialVersionUID = 1;
 
         private final Instant until;
 
-        Open(Instant until) {
+        OpenException(Instant until) {
             super("no call is made to Discord for a while");
             this.until = until;
         }

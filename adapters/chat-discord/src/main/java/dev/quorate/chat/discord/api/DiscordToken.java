@@ -3,11 +3,11 @@ package dev.quorate.chat.discord.api;
 import java.util.regex.Pattern;
 
 /// The bot's token. It must not get into a log, so `toString` hides it.
-public record Token(String secret) {
+public record DiscordToken(String secret) {
     private static final Pattern SHAPE = Pattern.compile("[A-Za-z0-9._~:=+-]+");
 
     /// Throws if the text cannot be a token, because it goes into headers and URLs unescaped.
-    public Token {
+    public DiscordToken {
         if (!SHAPE.matcher(secret).matches()) {
             throw new IllegalArgumentException("the token of Discord is empty, or has a sign in it that none has");
         }

@@ -15,55 +15,55 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Discord's REST API, one try for each call.
-public final class Rest implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Rest.class);
+public final class DiscordRest implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DiscordRest.class);
     private static final JsonMapper JSON = new JsonMapper();
     private static final String AGENT = "DiscordBot (https://quorate.invalid, "
-            + Objects.requireNonNullElse(Rest.class.getPackage().getImplementationVersion(), "0") + ")";
-    private static final Duration UNTOLD = Duration.ofSeconds(5);
+            + Objects.requireNonNullElse(DiscordRest.class.getPackage().getImplementationVersion(), "0") + ")";
+    private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(5);
     /// Too many edits of messages that are older than an hour. Newer ones may still be edited.
     private static final int OLD_MESSAGE = 30_046;
 
     private static final int DETAILS = 300;
 
     private final String apiUrl;
-    private final Token token;
+    private final DiscordToken token;
     private final Clock clock;
     private final DiscordHttp http;
-    private final Buckets buckets;
+    private final RateLimitBuckets buckets;
 
     /// - `apiUrl`: the base of the REST API with its slash, `https://discord.com/api/v10/`
     /// - `breaker`: one for all clients of Discord in this process
-    public Rest(String apiUrl, Token token, Network network, Breaker breaker, Clock clock) {
+    public DiscordRest(String apiUrl, DiscordToken token, Network network, CircuitBreaker breaker, Clock clock) {
         this.apiUrl = apiUrl;
         this.token = token;
         this.clock = clock.monotonic();
         http = new DiscordHttp(network, breaker);
-        buckets = new Buckets(clock);
+        buckets = new RateLimitBuckets(clock);
     }
 
     /// Makes the call once, unless it is already known that Discord would refuse it as too fast.
-    Reply call(Call call) {
-        var wait = buckets.take(call);
+    RestReply call(RestCall call) {
+        var wait = buckets.takeOrDelay(call);
         if (wait.isPresent()) {
-            return new Reply.Later(wait.get());
+            return new RestReply.Later(wait.get());
         }
         try {
-            var share = buckets.share(call);
+            var share = buckets.reserveGlobalTurn(call);
             if (share.isPositive()) {
                 clock.pause(share);
             }
-            return sent(call);
+            return send(call);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Reply.Unreached(call.name() + ": we are going down");
+            return new RestReply.Unreached(call.name() + ": we are going down");
         }
     }
 
     /// Makes a read-only call that somebody waits for. Waits out rate limits for at most `timeout`.
-    Reply call(Call call, Duration timeout) {
+    RestReply call(RestCall call, Duration timeout) {
         var reply = call(call);
-        if (!(reply instanceof Reply.Later(var pause)) || pause.compareTo(timeout) > 0) {
+        if (!(reply instanceof RestReply.Later(var pause)) || pause.compareTo(timeout) > 0) {
             return reply;
         }
         try {
@@ -81,20 +81,20 @@ public final class Rest implements AutoCloseable {
     }
 
     /// Sends the call. Reports only an exception's type, because its message may quote a URL with a token.
-    private Reply sent(Call call) {
-        try (var answer = http.send(request(call))) {
-            buckets.learn(call, answer.headers());
-            return read(call, answer);
-        } catch (Breaker.Open e) {
-            return new Reply.Later(Duration.between(clock.now(), e.until()).plusMillis(1));
-        } catch (DiscordHttp.NeverLeft e) {
-            return new Reply.Unreached(call.name() + ": no connection");
+    private RestReply send(RestCall call) {
+        try (var answer = http.send(buildRequest(call))) {
+            buckets.readHeaders(call, answer.headers());
+            return readReply(call, answer);
+        } catch (CircuitBreaker.OpenException e) {
+            return new RestReply.Later(Duration.between(clock.now(), e.until()).plusMillis(1));
+        } catch (DiscordHttp.NotSentException e) {
+            return new RestReply.Unreached(call.name() + ": no connection");
         } catch (IOException e) {
-            return new Reply.Unknown(call.name() + ": " + e.getClass().getSimpleName());
+            return new RestReply.Unknown(call.name() + ": " + e.getClass().getSimpleName());
         }
     }
 
-    private Request request(Call call) {
+    private Request buildRequest(RestCall call) {
         var request = new Request.Builder()
                 .url(apiUrl + call.path())
                 .header("User-Agent", AGENT)
@@ -104,46 +104,46 @@ public final class Rest implements AutoCloseable {
                 : request.header("Authorization", "Bot " + token.secret()).build();
     }
 
-    private Reply read(Call call, Response answer) throws IOException {
+    private RestReply readReply(RestCall call, Response answer) throws IOException {
         var status = answer.code();
         var text = answer.body().string();
         if (status >= 500) {
-            return new Reply.Unknown(call.name() + ": HTTP " + status);
+            return new RestReply.Unknown(call.name() + ": HTTP " + status);
         }
-        var body = json(text);
+        var body = parseJson(text);
         if (answer.isSuccessful()) {
             return text.isEmpty() || body.isContainerNode()
-                    ? new Reply.Done(body)
-                    : new Reply.Unknown(call.name() + ": HTTP " + status + " with an answer that is no JSON");
+                    ? new RestReply.Done(body)
+                    : new RestReply.Unknown(call.name() + ": HTTP " + status + " with an answer that is no JSON");
         }
-        return status == 429 ? tooFast(call, answer, body) : refused(call, status, body);
+        return status == 429 ? onRateLimited(call, answer, body) : toRefusal(call, status, body);
     }
 
-    private Reply tooFast(Call call, Response answer, JsonNode body) {
-        var told = Buckets.number(body.path("retry_after").asText());
-        var pause = told.or(() -> Buckets.number(answer.header("Retry-After")))
-                .map(Buckets::seconds)
+    private RestReply onRateLimited(RestCall call, Response answer, JsonNode body) {
+        var told = RateLimitBuckets.parseNumber(body.path("retry_after").asText());
+        var pause = told.or(() -> RateLimitBuckets.parseNumber(answer.header("Retry-After")))
+                .map(RateLimitBuckets::toDuration)
                 .filter(Duration::isPositive)
-                .orElse(UNTOLD);
+                .orElse(DEFAULT_PAUSE);
         var scope = answer.header("X-RateLimit-Scope");
         var isGlobal = "global".equals(scope) || body.path("global").asBoolean();
         if (body.path("code").asInt() != OLD_MESSAGE) {
-            buckets.close(call, pause, isGlobal);
+            buckets.block(call, pause, isGlobal);
         }
         LOG.warn("{} was too fast for Discord ({}): again in {} ms", call.name(), scope, pause.toMillis());
-        return new Reply.Later(pause);
+        return new RestReply.Later(pause);
     }
 
-    private static Reply refused(Call call, int status, JsonNode body) {
+    private static RestReply toRefusal(RestCall call, int status, JsonNode body) {
         var errors = body.path("errors").toString();
         if (!errors.isEmpty()) {
             LOG.warn("{}: {}", call.name(), errors.substring(0, Math.min(DETAILS, errors.length())));
         }
-        return new Reply.No(
+        return new RestReply.Refused(
                 status, body.path("code").asInt(), body.path("message").asText());
     }
 
-    private static JsonNode json(String text) {
+    private static JsonNode parseJson(String text) {
         try {
             return text.isEmpty() ? MissingNode.getInstance() : JSON.readTree(text);
         } catch (JsonProcessingException _) {

@@ -15,99 +15,100 @@ import java.util.function.Function;
 
 /// Looks up accounts and rooms in Discord. Answers are cached for a minute. A failed lookup causes a refusal and is
 /// never cached. Concurrent callers share one call. Roles are not looked up, because they grant no authority here.
-public final class Directory {
-    private static final Duration FRESH = Duration.ofSeconds(60);
+public final class DiscordDirectory {
+    private static final Duration CACHE_TTL = Duration.ofSeconds(60);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int MOST = 10_000;
+    private static final int CACHE_SIZE = 10_000;
 
-    private final Rest rest;
+    private final DiscordRest rest;
     private final Set<String> guilds;
     private final Clock clock;
     private final Cache<String, Optional<JsonNode>> members;
     private final Cache<String, Optional<JsonNode>> channels;
 
     /// - `guilds`: the ids of the allowed servers; decisions from any other server are refused
-    public Directory(Rest rest, Set<String> guilds, Clock clock) {
+    public DiscordDirectory(DiscordRest rest, Set<String> guilds, Clock clock) {
         this.rest = rest;
         this.guilds = Set.copyOf(guilds);
         this.clock = clock;
-        members = cache(clock, FRESH);
-        channels = cache(clock, FRESH);
+        members = newCache(clock, CACHE_TTL);
+        channels = newCache(clock, CACHE_TTL);
     }
 
     /// Returns why this account may not decide in this place at the moment. May take seconds.
     public Optional<Refusal> refusalFor(People.Account account, Place place) {
-        return refusalFor(account, place, this::channel);
+        return refusalFor(account, place, this::cachedChannel);
     }
 
     /// Returns why this account may not ask for a plan at the moment. Looks up the room without the cache.
     public Optional<Refusal> refusalForAsker(People.Account account, Place place) {
-        return refusalFor(account, place, this::channelNow);
+        return refusalFor(account, place, this::fetchChannel);
     }
 
     private Optional<Refusal> refusalFor(
             People.Account account, Place place, Function<String, Optional<JsonNode>> channels) {
-        var channel = DiscordLocation.channel(place);
+        var channel = DiscordLocation.channelOf(place);
         if (channel.isEmpty() || !account.chat().equals(DiscordLocation.CHAT) || !DiscordLocation.isId(account.id())) {
-            return AccountEligibility.REFUSALS.inUnknownRoom();
+            return DiscordEligibility.REFUSALS.inUnknownRoom();
         }
         try {
             var room = channels.apply(channel.get()).orElseThrow(() -> new LookupException("it knows no such channel"));
-            return AccountEligibility.aboutRoom(room, channel.get(), guilds)
-                    .or(() -> aboutThread(place, room, channels))
-                    .or(() -> aboutMember(account.id(), room.path("guild_id").asText()));
+            return DiscordEligibility.checkRoom(room, channel.get(), guilds)
+                    .or(() -> checkThread(place, room, channels))
+                    .or(() -> checkMember(account.id(), room.path("guild_id").asText()));
         } catch (LookupException e) {
-            return AccountEligibility.REFUSALS.afterFailedLookup(e);
+            return DiscordEligibility.REFUSALS.afterFailedLookup(e);
         }
     }
 
     /// Checks the thread, if there is one. A click on a card without a thread counts as made in the channel.
-    private static Optional<Refusal> aboutThread(
+    private static Optional<Refusal> checkThread(
             Place place, JsonNode room, Function<String, Optional<JsonNode>> channels) {
         return DiscordLocation.of(place)
                 .flatMap(DiscordLocation::thread)
                 .flatMap(channels)
-                .flatMap(thread -> AccountEligibility.aboutThread(thread, room));
+                .flatMap(thread -> DiscordEligibility.checkThread(thread, room));
     }
 
     /// Checks the membership. Non-members are cached too, so that they cannot use up the calls that members need.
-    private Optional<Refusal> aboutMember(String user, String guild) {
-        var call = Call.get("guilds/{}/members/{}", guild, user);
-        return members.get(guild + "/" + user, _ -> fetch(call, Codes.UNKNOWN_MEMBER, Codes.UNKNOWN_USER))
-                .map(member -> AccountEligibility.aboutMember(member, user, clock.now()))
-                .orElseGet(AccountEligibility::notAMember);
+    private Optional<Refusal> checkMember(String user, String guild) {
+        var call = RestCall.get("guilds/{}/members/{}", guild, user);
+        return members.get(guild + "/" + user, _ -> fetch(call, ErrorCodes.UNKNOWN_MEMBER, ErrorCodes.UNKNOWN_USER))
+                .map(member -> DiscordEligibility.checkMember(member, user, clock.now()))
+                .orElseGet(DiscordEligibility::refuseNonMember);
     }
 
     /// Returns the channel, or empty if there is none. Empty is not cached: the next message may create the thread.
-    private Optional<JsonNode> channel(String id) {
-        var channel = channels.get(id, this::channelNow);
+    private Optional<JsonNode> cachedChannel(String id) {
+        var channel = channels.get(id, this::fetchChannel);
         if (channel.isEmpty()) {
             channels.invalidate(id);
         }
         return channel;
     }
 
-    private Optional<JsonNode> channelNow(String id) {
-        return fetch(Call.get("channels/{}", id), Codes.UNKNOWN_CHANNEL);
+    private Optional<JsonNode> fetchChannel(String id) {
+        return fetch(RestCall.get("channels/{}", id), ErrorCodes.UNKNOWN_CHANNEL);
     }
 
     /// Empty if Discord answers with one of the error codes `notFound`.
-    private Optional<JsonNode> fetch(Call call, int... notFound) {
+    private Optional<JsonNode> fetch(RestCall call, int... notFound) {
         return switch (rest.call(call, TIMEOUT)) {
-            case Reply.Done(var body) -> Optional.of(body);
-            case Reply.No no when no.isAny(notFound) -> Optional.empty();
-            case Reply.No no -> throw new LookupException("it answered " + Advice.error(no));
-            case Reply.Later(var pause) ->
+            case RestReply.Done(var body) -> Optional.of(body);
+            case RestReply.Refused refused when refused.hasCode(notFound) -> Optional.empty();
+            case RestReply.Refused refused ->
+                throw new LookupException("it answered " + DiscordErrors.describeError(refused));
+            case RestReply.Later(var pause) ->
                 throw new LookupException("it wants no question for " + pause.toSeconds() + " s");
-            case Reply.Unreached(var why) -> throw new LookupException(why);
-            case Reply.Unknown(var why) -> throw new LookupException(why);
+            case RestReply.Unreached(var why) -> throw new LookupException(why);
+            case RestReply.Unknown(var why) -> throw new LookupException(why);
         };
     }
 
     /// Entries expire by the given clock, which tests can advance.
-    static <K, V> Cache<K, V> cache(Clock clock, Duration life) {
+    static <K, V> Cache<K, V> newCache(Clock clock, Duration life) {
         return Caffeine.newBuilder()
-                .maximumSize(MOST)
+                .maximumSize(CACHE_SIZE)
                 .expireAfterWrite(life)
                 .ticker(() -> clock.elapsed().toNanos())
                 .build();

@@ -14,28 +14,28 @@ import org.jspecify.annotations.Nullable;
 /// Tracks the remaining calls that Discord reports in its responses. Each route and channel has a bucket whose size
 /// only Discord knows. All calls together stay below 20 a second; Discord allows 50. Source: discord-api-docs,
 /// developers/topics/rate-limits.mdx.
-final class Buckets {
+final class RateLimitBuckets {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int IN_A_SECOND = 19;
     private static final int MOST = 10_000;
 
     /// - `calls`: the capacity of a full bucket; zero until Discord reports it
     /// - `window`: the longest time to a reset that Discord has reported
-    private record Size(int calls, Duration window) {
-        static final Size UNTOLD = new Size(0, Duration.ZERO);
+    private record Capacity(int calls, Duration window) {
+        static final Capacity UNTOLD = new Capacity(0, Duration.ZERO);
 
-        Size and(Size other) {
-            return new Size(other.calls, window.compareTo(other.window) > 0 ? window : other.window);
+        Capacity merge(Capacity other) {
+            return new Capacity(other.calls, window.compareTo(other.window) > 0 ? window : other.window);
         }
     }
 
     /// The calls left until `reset`. After that the bucket is full again, however many calls have been waiting.
-    private record Bucket(int left, Instant reset, Size size) {
-        Optional<Bucket> renewed(Instant now) {
+    private record Bucket(int left, Instant reset, Capacity size) {
+        Optional<Bucket> refill(Instant now) {
             return size.calls > 0 ? Optional.of(new Bucket(size.calls, now.plus(size.window), size)) : Optional.empty();
         }
 
-        Bucket taken() {
+        Bucket minusOneCall() {
             return new Bucket(left - 1, reset, size);
         }
     }
@@ -46,34 +46,35 @@ final class Buckets {
     private final List<Instant> recentCalls = new ArrayList<>();
     private Instant heldUntil = Instant.MIN;
 
-    Buckets(Clock clock) {
+    RateLimitBuckets(Clock clock) {
         this.clock = clock.monotonic();
     }
 
     /// Counts a call if Discord would accept it immediately. Otherwise returns how long it must wait.
-    synchronized Optional<Duration> take(Call call) {
+    synchronized Optional<Duration> takeOrDelay(RestCall call) {
         var now = clock.now();
         if (now.isBefore(heldUntil) && !call.isOpen()) {
             return Optional.of(Duration.between(now, heldUntil));
         }
-        var key = key(call);
+        var key = bucketKey(call);
         var bucket = buckets.get(key);
         if (bucket == null) {
             return Optional.empty();
         }
         if (!now.isBefore(bucket.reset())) {
-            bucket.renewed(now).ifPresentOrElse(full -> buckets.put(key, full.taken()), () -> buckets.remove(key));
+            bucket.refill(now)
+                    .ifPresentOrElse(full -> buckets.put(key, full.minusOneCall()), () -> buckets.remove(key));
             return Optional.empty();
         }
         if (bucket.left() <= 0) {
             return Optional.of(Duration.between(now, bucket.reset()));
         }
-        buckets.put(key, bucket.taken());
+        buckets.put(key, bucket.minusOneCall());
         return Optional.empty();
     }
 
     /// Counts the call toward the limit per second, and returns how long it must wait for its turn.
-    synchronized Duration share(Call call) {
+    synchronized Duration reserveGlobalTurn(RestCall call) {
         if (call.isOpen()) {
             return Duration.ZERO;
         }
@@ -87,57 +88,61 @@ final class Buckets {
     }
 
     /// Reads the rate limit headers of a response, whatever its status.
-    synchronized void learn(Call call, Headers headers) {
+    synchronized void readHeaders(RestCall call, Headers headers) {
         var name = headers.get("X-RateLimit-Bucket");
-        var left = number(headers.get("X-RateLimit-Remaining"));
-        var resetAfter = number(headers.get("X-RateLimit-Reset-After")).map(Buckets::seconds);
-        var calls = number(headers.get("X-RateLimit-Limit")).orElse(0d).intValue();
+        var left = parseNumber(headers.get("X-RateLimit-Remaining"));
+        var resetAfter = parseNumber(headers.get("X-RateLimit-Reset-After")).map(RateLimitBuckets::toDuration);
+        var calls = parseNumber(headers.get("X-RateLimit-Limit")).orElse(0d).intValue();
         if (name != null) {
             names.put(call.name(), name);
         }
         if (left.isPresent() && resetAfter.isPresent()) {
-            know(call, left.get().intValue(), clock.now().plus(resetAfter.get()), new Size(calls, resetAfter.get()));
+            updateBucket(
+                    call,
+                    left.get().intValue(),
+                    clock.now().plus(resetAfter.get()),
+                    new Capacity(calls, resetAfter.get()));
         }
     }
 
     /// Updates the bucket. Responses may arrive out of order, so the lower remaining count is the newer one.
-    private void know(Call call, int left, Instant reset, Size told) {
-        var key = key(call);
+    private void updateBucket(RestCall call, int left, Instant reset, Capacity told) {
+        var key = bucketKey(call);
         var known = buckets.get(key);
         if (buckets.size() > MOST) {
             buckets.values().removeIf(bucket -> !clock.now().isBefore(bucket.reset()));
         }
-        var size = known == null ? told : told.calls() > 0 ? known.size().and(told) : known.size();
+        var capacity = known == null ? told : told.calls() > 0 ? known.size().merge(told) : known.size();
         if (known == null || !clock.now().isBefore(known.reset())) {
-            buckets.put(key, new Bucket(left, reset, size));
+            buckets.put(key, new Bucket(left, reset, capacity));
         } else {
             var later = known.reset().isAfter(reset) ? known.reset() : reset;
-            buckets.put(key, new Bucket(Math.min(left, known.left()), later, size));
+            buckets.put(key, new Bucket(Math.min(left, known.left()), later, capacity));
         }
     }
 
     /// Blocks the bucket, or all calls, after Discord refused a call as too fast.
-    synchronized void close(Call call, Duration pause, boolean isGlobal) {
+    synchronized void block(RestCall call, Duration pause, boolean isGlobal) {
         var until = clock.now().plus(pause);
         if (isGlobal) {
             heldUntil = until.isAfter(heldUntil) ? until : heldUntil;
         } else {
-            know(call, 0, until, Size.UNTOLD);
+            updateBucket(call, 0, until, Capacity.UNTOLD);
         }
     }
 
-    private String key(Call call) {
-        return names.getOrDefault(call.name(), call.name()) + " " + call.major();
+    private String bucketKey(RestCall call) {
+        return names.getOrDefault(call.name(), call.name()) + " " + call.majorParameter();
     }
 
     /// Parses the number of a rate limit. Empty if the text is not such a number.
-    static Optional<Double> number(@Nullable String text) {
+    static Optional<Double> parseNumber(@Nullable String text) {
         return text != null && text.matches("[0-9]{1,9}(\\.[0-9]{1,9})?")
                 ? Optional.of(Double.valueOf(text))
                 : Optional.empty();
     }
 
-    static Duration seconds(double seconds) {
+    static Duration toDuration(double seconds) {
         return Duration.ofMillis((long) Math.ceil(seconds * 1_000));
     }
 }

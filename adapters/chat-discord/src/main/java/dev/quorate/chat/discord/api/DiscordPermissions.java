@@ -10,7 +10,7 @@ import net.dv8tion.jda.api.Permission;
 
 /// The permissions that the bot's role needs in a room and why, and a pure calculation of those it has. Source:
 /// discord-api-docs, developers/topics/permissions.mdx.
-public final class Permissions {
+public final class DiscordPermissions {
     private static final Map<Permission, String> NEEDED = Map.of(
             Permission.VIEW_CHANNEL, "to be in the room at all",
             Permission.MESSAGE_SEND, "to say anything",
@@ -25,7 +25,7 @@ public final class Permissions {
 
     private static final long EVERYTHING = -1L;
 
-    private Permissions() {}
+    private DiscordPermissions() {}
 
     /// Returns the required permissions, named as in Discord's settings, each with its purpose.
     public static Map<Permission, String> needed() {
@@ -37,37 +37,37 @@ public final class Permissions {
     }
 
     /// Returns all the permissions as the bit mask for Discord's invitation.
-    public static long bits() {
-        return bits(NEEDED) | bits(FOR_THREADS);
+    public static long toBitMask() {
+        return toBitMask(NEEDED) | toBitMask(FOR_THREADS);
     }
 
-    private static long bits(Map<Permission, String> some) {
+    private static long toBitMask(Map<Permission, String> some) {
         return some.keySet().stream().mapToLong(Permission::getRawValue).sum();
     }
 
     /// Returns a member's permissions in a channel.
     ///
     /// - `guild`, `member`, `channel`: as the REST API returns them
-    static long of(JsonNode guild, JsonNode member, JsonNode channel) {
+    static long effectivePermissions(JsonNode guild, JsonNode member, JsonNode channel) {
         var everyone = guild.path("id").asText();
         var id = member.path("user").path("id").asText();
         var roles = new ArrayList<String>();
         member.path("roles").forEach(role -> roles.add(role.asText()));
-        var base = base(guild, everyone, roles);
+        var base = basePermissions(guild, everyone, roles);
         if (guild.path("owner_id").asText().equals(id) || has(base, Permission.ADMINISTRATOR)) {
             return EVERYTHING;
         }
-        var overwrites = overwrites(channel);
-        var may = ruled(base, overwrites, List.of(everyone));
-        may = ruled(may, overwrites, roles);
-        return ruled(may, overwrites, List.of(id));
+        var overwrites = overwritesById(channel);
+        var may = applyOverwrites(base, overwrites, List.of(everyone));
+        may = applyOverwrites(may, overwrites, roles);
+        return applyOverwrites(may, overwrites, List.of(id));
     }
 
     static boolean has(long bits, Permission permission) {
         return (bits & permission.getRawValue()) != 0;
     }
 
-    private static long base(JsonNode guild, String everyone, List<String> roles) {
+    private static long basePermissions(JsonNode guild, String everyone, List<String> roles) {
         var base = 0L;
         for (var role : guild.path("roles")) {
             var id = role.path("id").asText();
@@ -78,7 +78,7 @@ public final class Permissions {
         return base;
     }
 
-    private static Map<String, JsonNode> overwrites(JsonNode channel) {
+    private static Map<String, JsonNode> overwritesById(JsonNode channel) {
         var overwrites = new TreeMap<String, JsonNode>();
         channel.path("permission_overwrites")
                 .forEach(overwrite -> overwrites.put(overwrite.path("id").asText(), overwrite));
@@ -86,7 +86,7 @@ public final class Permissions {
     }
 
     /// Applies the overwrites of these ids together. An allow by one wins over a deny by another.
-    private static long ruled(long may, Map<String, JsonNode> overwrites, List<String> ids) {
+    private static long applyOverwrites(long may, Map<String, JsonNode> overwrites, List<String> ids) {
         var deny = 0L;
         var allow = 0L;
         for (var id : ids) {
@@ -100,7 +100,7 @@ public final class Permissions {
     }
 
     /// `View Channel, Send Messages`.
-    static String names(List<Permission> some) {
+    static String joinNames(List<Permission> some) {
         return some.stream().map(Permission::getName).sorted().collect(Collectors.joining(", "));
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class SetupCheckTest {
+final class DiscordSetupCheckTest {
     private static final String ROOM = "1100000000000000001";
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
@@ -96,30 +96,35 @@ final class SetupCheckTest {
     void nobody_there_is_said_with_the_address() {
         var url = discord.apiUrl();
         discord.close();
-        assertThat(SetupCheck.of(url, Network.ofJava(), new Token("t"), Set.of(), List.of(), clock))
+        assertThat(DiscordSetupCheck.run(url, Network.ofJava(), new DiscordToken("t"), Set.of(), List.of(), clock))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.what()).contains(url));
     }
 
     @Test
     void permissions_are_those_of_the_roles_then_of_the_channel_in_discords_order() {
-        var guild = Payloads.object().put("id", "1").put("owner_id", "9");
+        var guild = DiscordPayloads.newObject().put("id", "1").put("owner_id", "9");
         role(guild, "1", 0b0001);
         role(guild, "2", 0b0110);
         role(guild, "3", 0b1000);
-        var member = Payloads.object();
+        var member = DiscordPayloads.newObject();
         member.putObject("user").put("id", "7");
         member.putArray("roles").add("2");
-        var channel = Payloads.object();
-        assertThat(Permissions.of(guild, member, channel)).isEqualTo(0b0111);
+        var channel = DiscordPayloads.newObject();
+        assertThat(DiscordPermissions.effectivePermissions(guild, member, channel))
+                .isEqualTo(0b0111);
         overwrite(channel, "1", 0b10000, 0b0001);
-        assertThat(Permissions.of(guild, member, channel)).isEqualTo(0b10110);
+        assertThat(DiscordPermissions.effectivePermissions(guild, member, channel))
+                .isEqualTo(0b10110);
         overwrite(channel, "2", 0b0001, 0b10000);
-        assertThat(Permissions.of(guild, member, channel)).isEqualTo(0b00111);
+        assertThat(DiscordPermissions.effectivePermissions(guild, member, channel))
+                .isEqualTo(0b00111);
         overwrite(channel, "7", 0, 0b0100);
-        assertThat(Permissions.of(guild, member, channel)).isEqualTo(0b00011);
+        assertThat(DiscordPermissions.effectivePermissions(guild, member, channel))
+                .isEqualTo(0b00011);
         member.withObject("/user").put("id", "9");
-        assertThat(Permissions.of(guild, member, channel)).isEqualTo(-1L);
+        assertThat(DiscordPermissions.effectivePermissions(guild, member, channel))
+                .isEqualTo(-1L);
     }
 
     private static void role(ObjectNode guild, String id, long permissions) {
@@ -139,7 +144,8 @@ final class SetupCheckTest {
     }
 
     private List<String> of(String token, Set<String> guilds, String... rooms) {
-        return SetupCheck.of(discord.apiUrl(), Network.ofJava(), new Token(token), guilds, List.of(rooms), clock)
+        return DiscordSetupCheck.run(
+                        discord.apiUrl(), Network.ofJava(), new DiscordToken(token), guilds, List.of(rooms), clock)
                 .stream()
                 .map(finding -> finding.grade() + " " + finding.what() + ": " + finding.instead())
                 .toList();

@@ -10,59 +10,60 @@ import java.util.Set;
 /// The tokens of acknowledged interactions. A person's newest token in a channel allows a private reply there. A token
 /// is as sensitive as a password for the 15 minutes that it is valid, so tokens are kept only here, and no decision
 /// depends on them.
-public final class Tokens {
-    private static final Duration GOOD = Duration.ofMinutes(14);
+public final class InteractionTokens {
+    private static final Duration VALIDITY = Duration.ofMinutes(14);
 
     /// The time that Discord allows for answering an interaction.
     private static final Duration A_MOMENT = Duration.ofSeconds(3);
 
     /// - `application`: Discord's id of the app that received the interaction
-    record Grant(String application, Token token) {}
+    record AppToken(String application, DiscordToken token) {}
 
     private record Recipient(String channel, String user) {}
 
-    private final Cache<Recipient, Grant> passes;
-    private final Set<Recipient> coming = new HashSet<>();
+    private final Cache<Recipient, AppToken> tokens;
+    private final Set<Recipient> pending = new HashSet<>();
 
-    public Tokens(Clock clock) {
-        passes = Directory.cache(clock, GOOD);
+    public InteractionTokens(Clock clock) {
+        tokens = DiscordDirectory.newCache(clock, VALIDITY);
     }
 
     /// Notes a pending interaction. It is handled before it is acknowledged, so a reply may be ready before the token
     /// is valid and must wait for it.
-    public void expect(DiscordLocation location) {
-        synchronized (coming) {
-            coming.add(new Recipient(location.channel(), location.user()));
+    public void markPending(DiscordLocation location) {
+        synchronized (pending) {
+            pending.add(new Recipient(location.channel(), location.user()));
         }
     }
 
     /// Ends the wait for an interaction, whether or not it was acknowledged and its token kept.
-    public void settle(DiscordLocation location) {
-        synchronized (coming) {
-            coming.remove(new Recipient(location.channel(), location.user()));
-            coming.notifyAll();
+    public void clearPending(DiscordLocation location) {
+        synchronized (pending) {
+            pending.remove(new Recipient(location.channel(), location.user()));
+            pending.notifyAll();
         }
     }
 
     /// Keeps the token of an acknowledged interaction. Discord does not accept the token earlier.
-    public void keep(DiscordLocation location, String application, String token) {
-        passes.put(new Recipient(location.channel(), location.user()), new Grant(application, new Token(token)));
+    public void remember(DiscordLocation location, String application, String token) {
+        tokens.put(
+                new Recipient(location.channel(), location.user()), new AppToken(application, new DiscordToken(token)));
     }
 
-    Optional<Grant> newest(String channel, String user) {
+    Optional<AppToken> findNewest(String channel, String user) {
         var recipient = new Recipient(channel, user);
-        if (passes.getIfPresent(recipient) == null) {
-            awaitSettled(recipient);
+        if (tokens.getIfPresent(recipient) == null) {
+            awaitPending(recipient);
         }
-        return Optional.ofNullable(passes.getIfPresent(recipient));
+        return Optional.ofNullable(tokens.getIfPresent(recipient));
     }
 
-    private void awaitSettled(Recipient recipient) {
+    private void awaitPending(Recipient recipient) {
         var end = System.nanoTime() + A_MOMENT.toNanos();
         try {
-            synchronized (coming) {
-                for (var left = A_MOMENT.toMillis(); coming.contains(recipient) && left > 0; ) {
-                    coming.wait(left);
+            synchronized (pending) {
+                for (var left = A_MOMENT.toMillis(); pending.contains(recipient) && left > 0; ) {
+                    pending.wait(left);
                     left = Duration.ofNanos(end - System.nanoTime()).toMillis();
                 }
             }
@@ -72,7 +73,7 @@ public final class Tokens {
     }
 
     /// Drops a token that Discord has rejected.
-    void forget(String channel, String user, Grant pass) {
-        passes.asMap().remove(new Recipient(channel, user), pass);
+    void forget(String channel, String user, AppToken pass) {
+        tokens.asMap().remove(new Recipient(channel, user), pass);
     }
 }

@@ -29,26 +29,31 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class DirectoryTest {
+final class DiscordDirectoryTest {
     private static final String GUILD = "290926798626357999";
     private static final String ROOM = "1098765432109876543";
     private static final String THREAD = "1098765432109876999";
     private static final People.Account ANN = new People.Account("discord", "80351110224678912");
-    private static final Place AT_TOP = DiscordLocation.top(ROOM, "1", ANN.id()).place();
+    private static final Place AT_TOP =
+            DiscordLocation.atTopLevel(ROOM, "1", ANN.id()).toPlace();
     private static final Place IN_THREAD =
-            DiscordLocation.thread(ROOM, THREAD, ANN.id()).place();
+            DiscordLocation.inThread(ROOM, THREAD, ANN.id()).toPlace();
 
     private final WireMockServer server =
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
-    private Rest rest =
-            new Rest("http://127.0.0.1:1/", new Token("unset"), Network.ofJava(), new Breaker(clock), clock);
+    private DiscordRest rest = new DiscordRest(
+            "http://127.0.0.1:1/", new DiscordToken("unset"), Network.ofJava(), new CircuitBreaker(clock), clock);
 
     @BeforeEach
     void start() {
         server.start();
-        rest = new Rest(
-                "http://127.0.0.1:" + server.port() + "/", new Token("t"), Network.ofJava(), new Breaker(clock), clock);
+        rest = new DiscordRest(
+                "http://127.0.0.1:" + server.port() + "/",
+                new DiscordToken("t"),
+                Network.ofJava(),
+                new CircuitBreaker(clock),
+                clock);
         asItShouldBe();
     }
 
@@ -196,11 +201,15 @@ final class DirectoryTest {
     @Test
     void in_a_server_as_discord_has_it_a_member_decides_and_a_webhook_or_a_stranger_does_not() throws Exception {
         try (var discord = FakeDiscord.start(clock);
-                var api = new Rest(
-                        discord.apiUrl(), new Token(FakeDiscord.TOKEN), Network.ofJava(), new Breaker(clock), clock)) {
+                var api = new DiscordRest(
+                        discord.apiUrl(),
+                        new DiscordToken(FakeDiscord.TOKEN),
+                        Network.ofJava(),
+                        new CircuitBreaker(clock),
+                        clock)) {
             discord.channel(ROOM);
             discord.person(ANN.id());
-            var directory = new Directory(api, Set.of(FakeDiscord.GUILD), clock);
+            var directory = new DiscordDirectory(api, Set.of(FakeDiscord.GUILD), clock);
             assertThat(directory.refusalFor(ANN, AT_TOP)).isEmpty();
             assertThat(directory.refusalFor(ANN, IN_THREAD)).isEmpty();
             assertThat(directory.refusalFor(new People.Account("discord", "800000000000000001"), AT_TOP))
@@ -209,7 +218,9 @@ final class DirectoryTest {
                     .isPresent();
             var direct = discord.person(ANN.id()).directChannel();
             assertThat(directory.refusalFor(
-                            ANN, DiscordLocation.direct(direct, "1", ANN.id()).place()))
+                            ANN,
+                            DiscordLocation.inDirectMessage(direct, "1", ANN.id())
+                                    .toPlace()))
                     .isPresent();
             discord.stage().leaves(ANN.id());
             clock.advance(Duration.ofSeconds(60));
@@ -299,7 +310,7 @@ final class DirectoryTest {
     }
 
     private static ObjectNode member() {
-        var member = Payloads.object()
+        var member = DiscordPayloads.newObject()
                 .put("joined_at", "2024-01-01T00:00:00.000000+00:00")
                 .put("pending", false)
                 .put("flags", 2)
@@ -314,11 +325,11 @@ final class DirectoryTest {
     }
 
     private static ObjectNode room() {
-        return Payloads.object().put("id", ROOM).put("type", 0).put("guild_id", GUILD);
+        return DiscordPayloads.newObject().put("id", ROOM).put("type", 0).put("guild_id", GUILD);
     }
 
     private static ObjectNode thread() {
-        return Payloads.object()
+        return DiscordPayloads.newObject()
                 .put("id", THREAD)
                 .put("type", 11)
                 .put("guild_id", GUILD)
@@ -329,8 +340,8 @@ final class DirectoryTest {
         return "/guilds/" + GUILD + "/members/" + ANN.id();
     }
 
-    private Directory directory() {
-        return new Directory(rest, Set.of(GUILD), clock);
+    private DiscordDirectory directory() {
+        return new DiscordDirectory(rest, Set.of(GUILD), clock);
     }
 
     private static ResponseDefinitionBuilder unknown(int code) {

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.api;
 
 /// Discord's error codes that mean something to us.
 /// Source: discord-api-docs, developers/topics/opcodes-and-status-codes.mdx.
-final class Codes {
+final class ErrorCodes {
     static final int UNKNOWN_CHANNEL = 10_003;
     static final int UNKNOWN_GUILD = 10_004;
     static final int UNKNOWN_MEMBER = 10_007;
@@ -22,5 +22,5 @@ final class Codes {
     static final int AUTOMOD_TITLE = 200_001;
     static final int HARMFUL_LINK = 240_000;
 
-    private Codes() {}
+    private ErrorCodes() {}
 }

@@ -6,17 +6,17 @@ import java.util.Optional;
 /// and a thread is a channel.
 ///
 /// - `thread`: empty for the top level of the channel
-public record MessageAt(Optional<String> thread, String id) {
+public record MessageRef(Optional<String> thread, String id) {
     /// Parses `1310000000000000009/1310000000000000010`, or the id alone.
-    public static MessageAt of(String text) {
+    public static MessageRef parse(String text) {
         var slash = text.indexOf('/');
         return slash < 0
-                ? new MessageAt(Optional.empty(), text)
-                : new MessageAt(Optional.of(text.substring(0, slash)), text.substring(slash + 1));
+                ? new MessageRef(Optional.empty(), text)
+                : new MessageRef(Optional.of(text.substring(0, slash)), text.substring(slash + 1));
     }
 
     /// Returns the channel under which Discord finds the message: its thread, or else the given channel.
-    public String in(String channel) {
+    public String containingChannel(String channel) {
         return thread.orElse(channel);
     }
 

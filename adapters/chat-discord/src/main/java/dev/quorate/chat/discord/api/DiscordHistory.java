@@ -11,67 +11,67 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Reads our own messages back from Discord. Goes by the author, because anybody can imitate our small print.
-final class MessageReader {
+final class DiscordHistory {
     private static final int PAGE = 100;
     private static final int PAGES = 50;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long EPOCH_MILLIS = 1_420_070_400_000L;
     private static final int TIME_BITS = 22;
 
-    private final Rest rest;
+    private final DiscordRest rest;
     private volatile @Nullable String self;
 
-    MessageReader(Rest rest) {
+    DiscordHistory(DiscordRest rest) {
         this.rest = rest;
     }
 
     /// Reads both the thread and the channel. A thread's messages go to the channel if no thread could be created.
-    Result<List<ChatClient.OwnMessage>> since(String channel, Optional<String> thread, Instant since) {
+    Result<List<ChatClient.OwnMessage>> readSince(String channel, Optional<String> thread, Instant since) {
         var me = self;
         if (me == null) {
-            var asked = rest.call(Call.get("users/@me"));
-            if (!(asked instanceof Reply.Done(var user))) {
-                return failed(asked);
+            var asked = rest.call(RestCall.get("users/@me"));
+            if (!(asked instanceof RestReply.Done(var user))) {
+                return toFailure(asked);
             }
             me = user.path("id").asText();
             self = me;
         }
         var ours = new ArrayList<ChatClient.OwnMessage>();
         if (thread.isPresent()) {
-            var reply = pages(thread.get(), thread, since, me, ours);
-            if (!(reply instanceof Reply.Done) && !isClosed(reply)) {
-                return failed(reply);
+            var reply = readPages(thread.get(), thread, since, me, ours);
+            if (!(reply instanceof RestReply.Done) && !isThreadUnavailable(reply)) {
+                return toFailure(reply);
             }
         }
-        var reply = pages(channel, Optional.empty(), since, me, ours);
-        return reply instanceof Reply.Done ? new Result.Done<>(List.copyOf(ours)) : failed(reply);
+        var reply = readPages(channel, Optional.empty(), since, me, ours);
+        return reply instanceof RestReply.Done ? new Result.Done<>(List.copyOf(ours)) : toFailure(reply);
     }
 
     /// A thread that was never created, or that we cannot see, holds none of our messages.
-    private static boolean isClosed(Reply reply) {
-        return reply instanceof Reply.No no && no.status() != 401;
+    private static boolean isThreadUnavailable(RestReply reply) {
+        return reply instanceof RestReply.Refused refused && refused.status() != 401;
     }
 
-    private static Result<List<ChatClient.OwnMessage>> failed(Reply reply) {
-        return Advice.of(reply, _ -> List.of());
+    private static Result<List<ChatClient.OwnMessage>> toFailure(RestReply reply) {
+        return DiscordErrors.toResult(reply, _ -> List.of());
     }
 
-    private Reply pages(
+    private RestReply readPages(
             String channel, Optional<String> thread, Instant since, String me, List<ChatClient.OwnMessage> ours) {
-        var after = snowflake(since);
-        Reply reply = new Reply.Later(Duration.ZERO);
+        var after = firstSnowflakeAt(since);
+        RestReply reply = new RestReply.Later(Duration.ZERO);
         for (var page = 0; page < PAGES; page++) {
             reply = rest.call(
-                    Call.get("channels/{}/messages", channel)
-                            .asking("limit=" + PAGE + "&after=" + Long.toUnsignedString(after)),
+                    RestCall.get("channels/{}/messages", channel)
+                            .withQuery("limit=" + PAGE + "&after=" + Long.toUnsignedString(after)),
                     TIMEOUT);
-            if (!(reply instanceof Reply.Done(var messages))) {
+            if (!(reply instanceof RestReply.Done(var messages))) {
                 return reply;
             }
             for (var message : messages) {
                 after = Math.max(after, message.path("id").asLong());
                 if (message.path("author").path("id").asText().equals(me)) {
-                    ours.add(ours(thread, message));
+                    ours.add(toOwnMessage(thread, message));
                 }
             }
             if (messages.size() < PAGE) {
@@ -81,16 +81,16 @@ final class MessageReader {
         return reply;
     }
 
-    private static ChatClient.OwnMessage ours(Optional<String> thread, JsonNode message) {
-        var content = Payloads.text(message);
+    private static ChatClient.OwnMessage toOwnMessage(Optional<String> thread, JsonNode message) {
+        var content = DiscordPayloads.readText(message);
         return new ChatClient.OwnMessage(
-                new MessageAt(thread, message.path("id").asText()).toString(),
-                HiddenKey.key(content),
-                message.path("attachments").isEmpty() ? List.of() : List.of(Payloads.title(content)));
+                new MessageRef(thread, message.path("id").asText()).toString(),
+                HiddenKey.findKey(content),
+                message.path("attachments").isEmpty() ? List.of() : List.of(DiscordPayloads.readFileTitle(content)));
     }
 
     /// Returns the lowest id that a message of that time can have.
-    static long snowflake(Instant at) {
+    static long firstSnowflakeAt(Instant at) {
         return Math.max(0, at.toEpochMilli() - EPOCH_MILLIS) << TIME_BITS;
     }
 }

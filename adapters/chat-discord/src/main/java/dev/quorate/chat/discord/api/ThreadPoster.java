@@ -1,0 +1,123 @@
+package dev.quorate.chat.discord.api;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Posts into the threads of runs. A thread is created from its root message and has that message's id. If it cannot
+/// be created or written to, its messages go to the channel.
+final class ThreadPoster {
+    private static final Logger LOG = LoggerFactory.getLogger(ThreadPoster.class);
+    private static final int ARCHIVE_MINUTES = 1_440;
+    private static final int MOST = 10_000;
+
+    private final DiscordRest rest;
+
+    /// Threads that fell back to the channel. They stay there, so that their messages stay together. In memory only.
+    private final Cache<String, Boolean> inChannel =
+            Caffeine.newBuilder().maximumSize(MOST).build();
+
+    ThreadPoster(DiscordRest rest) {
+        this.rest = rest;
+    }
+
+    /// - `thread`: empty if the message is in the channel itself
+    record PostOutcome(RestReply reply, Optional<String> thread) {}
+
+    /// Posts into the thread, or else into the channel.
+    ///
+    /// - `say`: makes one call to the channel or thread that it is given
+    PostOutcome post(String channel, Optional<String> thread, Function<String, RestReply> say) {
+        if (thread.isEmpty() || inChannel.getIfPresent(thread.get()) != null) {
+            return new PostOutcome(say.apply(channel), Optional.empty());
+        }
+        var root = thread.get();
+        var said = ensureThreadOpen(channel, root, say.apply(root), say);
+        return said instanceof RestReply.Refused refused && isThreadUnavailable(refused)
+                ? fallBackToChannel(channel, root, refused, say)
+                : new PostOutcome(said, thread);
+    }
+
+    /// Makes the edit. If the thread is archived, reopens it and tries once more.
+    RestReply edit(String channel, Function<String, RestReply> edit) {
+        var edited = edit.apply(channel);
+        return edited instanceof RestReply.Refused refused && refused.hasCode(ErrorCodes.THREAD_ARCHIVED)
+                ? unarchive(channel, refused, edit)
+                : edited;
+    }
+
+    private RestReply ensureThreadOpen(String channel, String root, RestReply first, Function<String, RestReply> say) {
+        if (!(first instanceof RestReply.Refused refused)) {
+            return first;
+        }
+        return switch (refused.code()) {
+            case ErrorCodes.UNKNOWN_CHANNEL -> createThread(channel, root, say);
+            case ErrorCodes.THREAD_ARCHIVED -> unarchive(root, refused, say);
+            default -> refused;
+        };
+    }
+
+    private RestReply createThread(String channel, String root, Function<String, RestReply> say) {
+        var body = DiscordPayloads.newObject()
+                .put("name", ThreadName.of(rest.call(RestCall.get("channels/{}/messages/{}", channel, root))))
+                .put("auto_archive_duration", ARCHIVE_MINUTES);
+        var made = rest.call(RestCall.post("channels/{}/messages/{}/threads", body, channel, root));
+        return made instanceof RestReply.Done
+                        || (made instanceof RestReply.Refused refused && refused.hasCode(ErrorCodes.THREAD_EXISTS))
+                ? say.apply(root)
+                : unknownToUnreached(made);
+    }
+
+    private RestReply unarchive(String thread, RestReply.Refused archived, Function<String, RestReply> act) {
+        var revived = rest.call(
+                RestCall.patch("channels/{}", DiscordPayloads.newObject().put("archived", false), thread));
+        return switch (revived) {
+            case RestReply.Done _ -> act.apply(thread);
+            case RestReply.Refused refused when refused.status() != 401 -> archived;
+            case RestReply.Refused _, RestReply.Later _, RestReply.Unreached _, RestReply.Unknown _ ->
+                unknownToUnreached(revived);
+        };
+    }
+
+    /// Maps Unknown to Unreached: whatever became of this preparatory call, the call after it was not made.
+    private static RestReply unknownToUnreached(RestReply reply) {
+        return reply instanceof RestReply.Unknown(var why) ? new RestReply.Unreached(why) : reply;
+    }
+
+    /// Checks for a refusal that may apply only to the thread, so that the channel is worth a try.
+    private static boolean isThreadUnavailable(RestReply.Refused refused) {
+        return refused.hasCode(
+                ErrorCodes.UNKNOWN_CHANNEL,
+                ErrorCodes.UNKNOWN_MESSAGE,
+                ErrorCodes.MISSING_ACCESS,
+                ErrorCodes.MISSING_PERMISSIONS,
+                ErrorCodes.WRONG_CHANNEL_TYPE,
+                ErrorCodes.THREAD_ARCHIVED,
+                ErrorCodes.THREAD_LOCKED,
+                ErrorCodes.TOO_MANY_THREADS);
+    }
+
+    private PostOutcome fallBackToChannel(
+            String channel, String root, RestReply.Refused refused, Function<String, RestReply> say) {
+        var said = say.apply(channel);
+        if (said instanceof RestReply.Done) {
+            inChannel.put(root, true);
+            LOG.warn(
+                    "no thread for message {} in channel {}: {}; what belongs there is told in the channel. {}",
+                    root,
+                    channel,
+                    DiscordErrors.describeError(refused),
+                    adviceFor(refused));
+        }
+        return new PostOutcome(said, Optional.empty());
+    }
+
+    private static String adviceFor(RestReply.Refused refused) {
+        return refused.hasCode(ErrorCodes.MISSING_ACCESS, ErrorCodes.MISSING_PERMISSIONS)
+                ? "Give the bot's role Create Public Threads and Send Messages in Threads there."
+                : DiscordErrors.adviceFor(refused);
+    }
+}
