@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
-import dev.quorate.chat.discord.cards.Modals;
+import dev.quorate.chat.discord.cards.DiscordModals;
 import dev.quorate.chat.discord.inbound.Forms;
 import dev.quorate.core.delivery.PostedCards;
 import java.util.Optional;
@@ -11,17 +11,17 @@ import net.dv8tion.jda.api.modals.Modal;
 record ButtonResponder(PostedCards cards) implements Forms {
     @Override
     public Optional<Modal> approval(String digest) {
-        return cards.findCard(digest).map(Modals::approval);
+        return cards.findCard(digest).map(DiscordModals::approvalForm);
     }
 
     @Override
     public Optional<Modal> denial(String digest) {
-        return cards.findCard(digest).map(Modals::denial);
+        return cards.findCard(digest).map(DiscordModals::denialForm);
     }
 
     @Override
     public Optional<Modal> abort(String digest) {
-        return cards.findCard(digest).map(Modals::abort);
+        return cards.findCard(digest).map(DiscordModals::abortForm);
     }
 
     @Override

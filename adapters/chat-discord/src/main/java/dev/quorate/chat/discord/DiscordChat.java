@@ -6,7 +6,7 @@ import dev.quorate.chat.discord.api.DiscordDialect;
 import dev.quorate.chat.discord.api.DiscordDirectory;
 import dev.quorate.chat.discord.api.DiscordRest;
 import dev.quorate.chat.discord.api.InteractionTokens;
-import dev.quorate.chat.discord.cards.ComponentRendering;
+import dev.quorate.chat.discord.cards.DiscordRenderer;
 import dev.quorate.chat.discord.inbound.Completion;
 import dev.quorate.chat.discord.inbound.DiscordListener;
 import dev.quorate.chat.discord.inbound.Gateway;
@@ -42,7 +42,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
         var breaker = new CircuitBreaker(bot.clock());
         var rest = new DiscordRest(settings.apiUrl(), settings.token(), settings.network(), breaker, bot.clock());
         var tokens = new InteractionTokens(bot.clock());
-        super(new DiscordClient(rest, tokens), new ComponentRendering(bot.page()), new DiscordDialect(), bot);
+        super(new DiscordClient(rest, tokens), new DiscordRenderer(bot.page()), new DiscordDialect(), bot);
         this.settings = settings;
         this.commands = commands;
         this.breaker = breaker;

@@ -27,7 +27,7 @@ final class SheetRenderer {
     /// Starts a message that mentions nobody.
     ///
     /// - `silent`: it also triggers no notification
-    static MessageCreateBuilder blank(boolean silent) {
+    static MessageCreateBuilder newMessage(boolean silent) {
         return new MessageCreateBuilder()
                 .setAllowedMentions(List.of())
                 .mentionRepliedUser(false)
@@ -35,36 +35,35 @@ final class SheetRenderer {
     }
 
     /// Builds a message that has only components and no content.
-    static MessageCreateData laidOut(List<? extends MessageTopLevelComponent> parts, boolean silent) {
-        return blank(silent).useComponentsV2().setComponents(parts).build();
+    static MessageCreateData componentMessage(List<? extends MessageTopLevelComponent> parts, boolean silent) {
+        return newMessage(silent).useComponentsV2().setComponents(parts).build();
     }
 
     /// Renders with the first budget under which everything fits. If none fits, uses the smallest and cuts lines.
-    static RenderedNotice<MessageCreateData> rendered(
-            Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
-        var budgets = MessageLimits.sheets();
+    static RenderedNotice<MessageCreateData> render(Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
+        var budgets = DiscordLimits.sheetBudgets();
         for (var sizeLimits : budgets) {
             var some = sheet.apply(sizeLimits);
-            var text = Markdown.of(some.lines(), Integer.MAX_VALUE).length();
-            if (text <= MessageLimits.CONTENT
-                    && text + Markdown.fence(some.columns()).length() <= MessageLimits.COMPONENTS) {
-                return rendered(some, silent);
+            var text = DiscordMarkdown.of(some.lines(), Integer.MAX_VALUE).length();
+            if (text <= DiscordLimits.CONTENT
+                    && text + DiscordMarkdown.codeBlock(some.columns()).length() <= DiscordLimits.COMPONENTS) {
+                return render(some, silent);
             }
         }
-        return rendered(sheet.apply(budgets.getLast()), silent);
+        return render(sheet.apply(budgets.getLast()), silent);
     }
 
-    private static RenderedNotice<MessageCreateData> rendered(MessageLayout messageLayout, boolean silent) {
+    private static RenderedNotice<MessageCreateData> render(MessageLayout messageLayout, boolean silent) {
         // Only a Discord id (a snowflake) becomes a mention.
         var users = messageLayout.calls().stream()
                 .filter(id -> id.matches("[0-9]{15,20}"))
                 .toList();
         var mentions = users.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
-        var text = Markdown.of(messageLayout.lines(), MessageLimits.CONTENT - mentions.length()) + mentions;
+        var text = DiscordMarkdown.of(messageLayout.lines(), DiscordLimits.CONTENT - mentions.length()) + mentions;
         var message = messageLayout.columns().isEmpty()
-                ? content(text.isBlank() ? "(blank)" : text, silent)
-                : columns(text, messageLayout, silent);
-        var whole = blank(silent)
+                ? textMessage(text.isBlank() ? "(blank)" : text, silent)
+                : messageWithColumns(text, messageLayout, silent);
+        var whole = newMessage(silent)
                 .setContent(message.getContent())
                 .useComponentsV2(message.isUsingComponentsV2())
                 .setComponents(message.getComponents())
@@ -75,34 +74,34 @@ final class SheetRenderer {
                     .map(button -> Button.secondary(ButtonId.SAY + button.command(), button.label()))
                     .toList()));
         }
-        messageLayout.link().map(SheetRenderer::opening).ifPresent(whole::addComponents);
+        messageLayout.link().map(SheetRenderer::linkButton).ifPresent(whole::addComponents);
         return new RenderedNotice<>(whole.build(), messageLayout.file());
     }
 
-    static ActionRow opening(MessageLayout.Link link) {
+    static ActionRow linkButton(MessageLayout.Link link) {
         return ActionRow.of(Button.link(link.url(), link.label()));
     }
 
-    private static MessageCreateData content(String text, boolean silent) {
-        return blank(silent).setContent(text).build();
+    private static MessageCreateData textMessage(String text, boolean silent) {
+        return newMessage(silent).setContent(text).build();
     }
 
-    private static MessageCreateData columns(String text, MessageLayout messageLayout, boolean silent) {
-        var fence = Markdown.fence(messageLayout.columns());
+    private static MessageCreateData messageWithColumns(String text, MessageLayout messageLayout, boolean silent) {
+        var fence = DiscordMarkdown.codeBlock(messageLayout.columns());
         var parts = text.isEmpty() ? List.of(fence) : List.of(text, fence);
         var whole = String.join("\n", parts);
-        return messageLayout.isHostOutput() || whole.length() > MessageLimits.CONTENT
-                ? laidOut(parts.stream().map(TextDisplay::of).toList(), silent)
-                : content(whole, silent);
+        return messageLayout.isHostOutput() || whole.length() > DiscordLimits.CONTENT
+                ? componentMessage(parts.stream().map(TextDisplay::of).toList(), silent)
+                : textMessage(whole, silent);
     }
 
     /// Joins two messages, each on its own lines, unless one has components. So a host's lines never share a message
     /// with a state.
-    static Optional<MessageCreateData> joined(MessageCreateData first, MessageCreateData next) {
+    static Optional<MessageCreateData> tryJoin(MessageCreateData first, MessageCreateData next) {
         var content = first.getContent() + "\n" + next.getContent();
-        return content.length() > MessageLimits.CONTENT || !isText(first) || !isText(next)
+        return content.length() > DiscordLimits.CONTENT || !isText(first) || !isText(next)
                 ? Optional.empty()
-                : Optional.of(blank(first.isSuppressedNotifications() && next.isSuppressedNotifications())
+                : Optional.of(newMessage(first.isSuppressedNotifications() && next.isSuppressedNotifications())
                         .setContent(content)
                         .mentionUsers(first.getMentionedUsers())
                         .mentionUsers(next.getMentionedUsers())

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.inbound;
 import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.chat.discord.api.MessageRef;
 import dev.quorate.chat.discord.cards.ButtonTag;
-import dev.quorate.chat.discord.cards.Modals;
+import dev.quorate.chat.discord.cards.DiscordModals;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
 import dev.quorate.core.delivery.chat.TypedText;
@@ -89,7 +89,7 @@ record Clicks(
         switch (tag.button()) {
             case APPROVE, APPROVE_IN_WORDS, DENY -> decided(form, press.get());
             case APPROVE_AFTER_READING -> {
-                if (Modals.isRead(tag.digest(), filled(form, Modals.READING))) {
+                if (DiscordModals.matchesDigestEnd(tag.digest(), filled(form, DiscordModals.READING))) {
                     decided(form, press.get());
                 } else {
                     answers.refused(form, NOT_READ);
@@ -97,7 +97,7 @@ record Clicks(
             }
 
             case ABORT -> {
-                if (Modals.isSure(filled(form, Modals.SURE))) {
+                if (DiscordModals.confirmsAbort(filled(form, DiscordModals.SURE))) {
                     decided(form, press.get());
                 } else {
                     answers.refused(form, NOT_SURE);
@@ -110,7 +110,10 @@ record Clicks(
     private void decided(ModalInteraction form, Press press) {
         var tag = press.tag();
         var words = ButtonId.formCommand(
-                tag.button().commandWord(), tag.digest(), filled(form, Modals.CLUSTER), filled(form, Modals.REASON));
+                tag.button().commandWord(),
+                tag.digest(),
+                filled(form, DiscordModals.CLUSTER),
+                filled(form, DiscordModals.REASON));
         said(form, press.location(), words, "form/" + form.getId());
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.discord.cards.ComponentRendering;
+import dev.quorate.chat.discord.cards.DiscordRenderer;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Permission;
 import dev.quorate.core.delivery.chat.ChatClient.OwnMessage;
@@ -118,7 +118,7 @@ final class DiscordClientTest {
                 .offering(IntStream.range(0, buttons)
                         .mapToObj(n -> "restart member m" + n)
                         .toList());
-        return new ComponentRendering(Optional.empty())
+        return new DiscordRenderer(Optional.empty())
                 .renderNotice(new Notice.Incident("1", "prod", Notice.Incident.Stage.CHANGED, report, List.of()))
                 .message();
     }

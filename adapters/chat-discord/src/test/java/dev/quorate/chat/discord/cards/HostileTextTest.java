@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("simulations")
 final class HostileTextTest extends RenderingContract<MessageCreateData> {
-    private static final ComponentRendering RENDERING = new ComponentRendering(Optional.empty());
+    private static final DiscordRenderer RENDERING = new DiscordRenderer(Optional.empty());
     private static final int ROUNDS = Sample.size(25, 500);
     private static final String BOB = "80351110224678912";
 
@@ -67,7 +67,8 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
         var hostile = hostile();
         for (var round = 0; round < 4 * ROUNDS; round++) {
             var card = card(hostile, RunState.WAITING);
-            for (var modal : List.of(Modals.approval(card), Modals.denial(card), Modals.abort(card))) {
+            for (var modal : List.of(
+                    DiscordModals.approvalForm(card), DiscordModals.denialForm(card), DiscordModals.abortForm(card))) {
                 Measure.isWithinLimits(modal);
                 assertThat(Oracle.alive(RenderedJson.of(modal))).isEmpty();
             }

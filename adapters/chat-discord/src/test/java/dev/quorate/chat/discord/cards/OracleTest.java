@@ -74,14 +74,14 @@ final class OracleTest {
     @Test
     void a_mention_is_alive_unless_it_is_meant() {
         var call = RenderedJson.of(
-                new ComponentRendering(Optional.empty()).renderMention(card(), List.of("80351110224678912")));
+                new DiscordRenderer(Optional.empty()).renderMention(card(), List.of("80351110224678912")));
         assertThat(Oracle.alive(call)).hasSize(3);
         assertThat(Oracle.alive(call, Set.of("80351110224678912"))).isEmpty();
     }
 
     @Test
     void parts_that_we_never_post_are_found_and_so_are_mentions_that_are_let_through() {
-        var message = (ObjectNode) RenderedJson.of(CardMessage.of(card(), Optional.empty()));
+        var message = (ObjectNode) RenderedJson.of(DiscordCard.of(card(), Optional.empty()));
         assertThat(Oracle.alive(message)).isEmpty();
         assertThat(Oracle.alive(RenderedJson.parsed("{\"content\": \"a\"}"))).hasSize(1);
         message.set("allowed_mentions", RenderedJson.parsed("{\"parse\": [\"everyone\"]}"));

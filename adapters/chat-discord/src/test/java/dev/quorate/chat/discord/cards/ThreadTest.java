@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests what the thread below a card shows.
 final class ThreadTest {
-    private static final ComponentRendering RENDERING = new ComponentRendering(Optional.empty());
+    private static final DiscordRenderer RENDERING = new DiscordRenderer(Optional.empty());
     private static final String PLAN = "7f3a91c2";
     private static final String BOB = "80351110224678912";
     private static final String CAROL = "290926798626357999";
@@ -98,7 +98,7 @@ final class ThreadTest {
             var rendered = RENDERING.renderNotice(new Notice.Answered(text));
             Measure.isWithinLimits(rendered.message());
             assertThat(rendered.file()).isEmpty();
-            assertThat(CardMessageTest.read(rendered.message())).contains(text);
+            assertThat(DiscordCardTest.read(rendered.message())).contains(text);
         }
     }
 
@@ -124,7 +124,7 @@ final class ThreadTest {
         var live = RENDERING.renderLiveLog(Scenes.about(8), lines(40), 412);
         Measure.isWithinLimits(live);
         RenderedJson.matches("tail-live", List.of(live));
-        assertThat(CardMessageTest.read(live))
+        assertThat(DiscordCardTest.read(live))
                 .contains("the last 15 of 412 lines", "| line 40")
                 .doesNotContain("| line 25\n");
         assertThat(live.isSuppressedNotifications()).isTrue();
@@ -135,7 +135,7 @@ final class ThreadTest {
         var excerpt = RENDERING.renderExcerpt(Scenes.about(8), lines(412), 412);
         Measure.isWithinLimits(excerpt);
         RenderedJson.matches("excerpt", List.of(excerpt));
-        assertThat(CardMessageTest.read(excerpt)).contains("412 lines").endsWith("| line 412 (and more like it)");
+        assertThat(DiscordCardTest.read(excerpt)).contains("412 lines").endsWith("| line 412 (and more like it)");
         var file = HostOutputLayout.logFile(Scenes.about(8), lines(412));
         var body = String.join("\n", lines(412)) + "\n";
         assertThat(file.fileName()).isEqualTo("plan-7f3a91c2-step-8-10.0.1.2.log");
@@ -158,7 +158,7 @@ final class ThreadTest {
         var said = RENDERING.renderExcerpt(Scenes.about(8), List.of("approved by bob"), 1);
         assertThat(said.getContent()).isEmpty();
         assertThat(said.isSuppressedNotifications()).isTrue();
-        assertThat(CardMessageTest.read(said)).contains("etcd2.service on 10.0.1.2", "| approved by bob");
+        assertThat(DiscordCardTest.read(said)).contains("etcd2.service on 10.0.1.2", "| approved by bob");
     }
 
     @Test

@@ -17,7 +17,7 @@ import net.dv8tion.jda.api.modals.Modal;
 
 /// The forms that open before an irreversible decision; Discord has no other way to ask for confirmation. Only the
 /// submission decides. A form's custom id is the tag of the button that opened it.
-public final class Modals {
+public final class DiscordModals {
     /// The custom ids of the inputs.
     public static final String REASON = "reason";
 
@@ -27,68 +27,68 @@ public final class Modals {
 
     private static final int LONGEST_REASON = 500;
     private static final int LONGEST_NAME = 253;
-    private static final int PROOF = 4;
+    private static final int DIGEST_DIGITS = 4;
     private static final String WORD = "abort";
 
-    private Modals() {}
+    private DiscordModals() {}
 
     /// Builds the approval form, with an input for everything that the rule requires. A reason is always allowed.
-    public static Modal approval(Card card) {
-        var whole = CardMessage.showsAll(card);
+    public static Modal approvalForm(Card card) {
+        var whole = DiscordCard.showsAll(card);
         var button = CardButtons.of(card, whole).stream()
                 .map(CardButtons.CardButton::id)
                 .filter(id -> id.id().startsWith(ButtonId.APPROVE.id()))
                 .findFirst()
                 .orElse(ButtonId.APPROVE);
         var parts = new ArrayList<ModalTopLevelComponent>();
-        parts.add(text(said(card, whole)));
+        parts.add(toTextDisplay(introLines(card, whole)));
         if (!whole) {
-            parts.add(reading(card));
+            parts.add(digestInput(card));
         }
         if (card.request().rule().typeClusterName()) {
-            parts.add(cluster());
+            parts.add(clusterInput());
         }
-        parts.add(reason("Why do you approve?", "It goes on record.", CardButtons.needsReason(card)));
-        return modal(card, button, "Approve plan", parts);
+        parts.add(reasonInput("Why do you approve?", "It goes on record.", CardButtons.needsReason(card)));
+        return buildModal(card, button, "Approve plan", parts);
     }
 
     /// A denial always has a reason.
-    public static Modal denial(Card card) {
-        return modal(
+    public static Modal denialForm(Card card) {
+        return buildModal(
                 card,
                 ButtonId.DENY,
                 "Deny plan",
                 List.of(
-                        text(said(card, true)),
-                        reason("Why do you deny it?", "Everybody in the channel sees this.", true)));
+                        toTextDisplay(introLines(card, true)),
+                        reasonInput("Why do you deny it?", "Everybody in the channel sees this.", true)));
     }
 
     /// Builds the form to abort a run. The user must type a word, because a tap can be an accident.
-    public static Modal abort(Card card) {
+    public static Modal abortForm(Card card) {
         var input = TextInput.create(SURE, TextInputStyle.SHORT)
                 .setRequiredRange(WORD.length(), WORD.length())
                 .setPlaceholder(WORD)
                 .build();
-        return modal(
+        return buildModal(
                 card,
                 ButtonId.ABORT,
                 "Abort run of plan",
                 List.of(
-                        text(List.of(Line.of(CardButtons.confirmationText(card, ButtonId.ABORT)))),
+                        toTextDisplay(List.of(Line.of(CardButtons.confirmationText(card, ButtonId.ABORT)))),
                         Label.of("Type " + WORD + " to confirm", "An aborted run cannot be resumed.", input)));
     }
 
     /// Checks that READING has the digest's last digits, which appear only at the end of the whole plan.
-    public static boolean isRead(String digest, String typed) {
-        return typed.strip().equalsIgnoreCase(digest.substring(digest.length() - PROOF));
+    public static boolean matchesDigestEnd(String digest, String typed) {
+        return typed.strip().equalsIgnoreCase(digest.substring(digest.length() - DIGEST_DIGITS));
     }
 
     /// Checks that the text typed into SURE confirms the abort.
-    public static boolean isSure(String typed) {
+    public static boolean confirmsAbort(String typed) {
         return typed.strip().equalsIgnoreCase(WORD);
     }
 
-    private static List<Line> said(Card card, boolean whole) {
+    private static List<Line> introLines(Card card, boolean whole) {
         var lines = new ArrayList<Line>();
         lines.add(Line.bold(CardButtons.formHeading(card)));
         lines.addAll(CardView.riskLines(card));
@@ -101,26 +101,26 @@ public final class Modals {
         return lines;
     }
 
-    private static TextDisplay text(List<Line> lines) {
-        return TextDisplay.of(Markdown.of(lines, MessageLimits.MODAL));
+    private static TextDisplay toTextDisplay(List<Line> lines) {
+        return TextDisplay.of(DiscordMarkdown.of(lines, DiscordLimits.MODAL));
     }
 
-    private static Label reading(Card card) {
+    private static Label digestInput(Card card) {
         var input = TextInput.create(READING, TextInputStyle.SHORT)
-                .setRequiredRange(PROOF, PROOF)
+                .setRequiredRange(DIGEST_DIGITS, DIGEST_DIGITS)
                 .build();
         var file = FullPlanLayout.toAttachment(card).fileName();
         return Label.of("The last four digits of the digest", "They are at the end of " + file + ".", input);
     }
 
-    private static Label cluster() {
+    private static Label clusterInput() {
         var input = TextInput.create(CLUSTER, TextInputStyle.SHORT)
                 .setRequiredRange(1, LONGEST_NAME)
                 .build();
         return Label.of("Type the name of the cluster", "The cluster that this plan changes.", input);
     }
 
-    private static Label reason(String label, String description, boolean isRequired) {
+    private static Label reasonInput(String label, String description, boolean isRequired) {
         var input = TextInput.create(REASON, TextInputStyle.PARAGRAPH)
                 .setRequired(isRequired)
                 .setMaxLength(LONGEST_REASON)
@@ -128,7 +128,7 @@ public final class Modals {
         return Label.of(label, description + (isRequired ? "" : " You may leave it empty."), input);
     }
 
-    private static Modal modal(
+    private static Modal buildModal(
             Card card, ButtonId button, String question, List<? extends ModalTopLevelComponent> parts) {
         var title = question + " " + card.request().plan().digest().brief() + "?";
         return Modal.create(ButtonTag.of(card, button).customId(), title)

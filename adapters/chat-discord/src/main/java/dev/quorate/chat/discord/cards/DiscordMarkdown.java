@@ -12,23 +12,26 @@ import java.util.stream.Collectors;
 ///
 /// A backslash escapes the next character and is not shown. Patterns that Discord's servers detect before parsing
 /// markdown (`@`, `://`, an invitation) are broken up in the text itself.
-final class Markdown {
+final class DiscordMarkdown {
     /// The prefix of a line in small print.
     static final String SMALL = "-# ";
 
     private static final String ALWAYS = "\\*_~`|<>#[";
 
-    private Markdown() {}
+    private DiscordMarkdown() {}
 
     static String of(Line line) {
         var text = new StringBuilder();
-        for (var span : joined(line)) {
+        for (var span : mergeSpans(line)) {
             switch (span.style()) {
-                case PLAIN -> text.append(escaped(span.text(), text.isEmpty()));
+                case PLAIN -> text.append(escape(span.text(), text.isEmpty()));
                 case TIME, RELATIVE ->
                     text.append("<t:" + span.second() + (span.style() == Line.Style.TIME ? ":T>" : ":R>"));
-                case BOLD -> around(text, "**", span.text(), escaped(span.text().strip(), true));
-                case CODE -> around(text, "`", span.text(), verbatim(span.text().strip()));
+                case BOLD ->
+                    appendMarked(text, "**", span.text(), escape(span.text().strip(), true));
+                case CODE ->
+                    appendMarked(
+                            text, "`", span.text(), escapeForCode(span.text().strip()));
             }
         }
         return text.toString();
@@ -48,26 +51,26 @@ final class Markdown {
     /// Renders all lines, cutting each one shorter until they fit into `remaining` together.
     static String of(List<Line> lines, int remaining) {
         var each = remaining;
-        var text = text(lines, each);
+        var text = renderLines(lines, each);
         while (text.length() > remaining && each > 40) {
             each = each * 3 / 4;
-            text = text(lines, each);
+            text = renderLines(lines, each);
         }
         return text;
     }
 
     /// Renders the lines verbatim in a monospaced code block.
-    static String fence(List<Line> lines) {
-        var text = lines.stream().map(line -> verbatim(line.toPlainText())).collect(Collectors.joining("\n"));
+    static String codeBlock(List<Line> lines) {
+        var text = lines.stream().map(line -> escapeForCode(line.toPlainText())).collect(Collectors.joining("\n"));
         return "```\n" + (text.isBlank() ? "(blank)" : text) + "\n```";
     }
 
-    private static String text(List<Line> lines, int each) {
+    private static String renderLines(List<Line> lines, int each) {
         return lines.stream().map(line -> of(line, each)).collect(Collectors.joining("\n"));
     }
 
     /// Merges adjacent spans of the same style, because two markers in a row would be read as one.
-    private static List<Span> joined(Line line) {
+    private static List<Span> mergeSpans(Line line) {
         var spans = new ArrayList<Span>();
         for (var span : line.withUrlsAsCode().spans()) {
             if (!spans.isEmpty() && span.second() == 0 && spans.getLast().style() == span.style()) {
@@ -81,7 +84,7 @@ final class Markdown {
     }
 
     /// Wraps text in markers and keeps leading and trailing blanks outside them.
-    private static void around(StringBuilder text, String mark, String whole, String inside) {
+    private static void appendMarked(StringBuilder text, String mark, String whole, String inside) {
         var blanks = whole.length() - whole.stripLeading().length();
         text.append(whole, 0, blanks);
         if (!inside.isEmpty()) {
@@ -91,22 +94,22 @@ final class Markdown {
     }
 
     /// Escapes text for code, where backslashes would show. Code has no links, so a member's URL stays copyable.
-    private static String verbatim(String text) {
-        return unlinked(text)
+    private static String escapeForCode(String text) {
+        return breakLinks(text)
                 .replaceAll("(https?)\\[:](//[\\w.:\\[\\]-]{1,253}:\\d)", "$1:$2")
                 .replace('`', '\'');
     }
 
-    private static String escaped(String text, boolean begins) {
-        var safe = unlinked(text);
+    private static String escape(String text, boolean begins) {
+        var safe = breakLinks(text);
         var out = new StringBuilder(safe.length() + 16);
-        var opening = begins ? opening(safe) : -1;
+        var opening = begins ? listMarkerIndex(safe) : -1;
         var end = 0;
         var namesEmoji = false;
         for (var at = 0; at < safe.length(); at++) {
             if (at >= end) {
                 end = wordEnd(safe, at);
-                namesEmoji = namesEmoji(safe.substring(at, end));
+                namesEmoji = mayNameEmoji(safe.substring(at, end));
             }
             var c = safe.charAt(at);
             if (at == opening || ALWAYS.indexOf(c) >= 0 || (c == ':' && namesEmoji)) {
@@ -127,7 +130,7 @@ final class Markdown {
     }
 
     /// Returns the index of the character that would make the line a list item or small print, or -1.
-    private static int opening(String text) {
+    private static int listMarkerIndex(String text) {
         var at = text.length() - text.stripLeading().length();
         if (at < text.length() && "-+".indexOf(text.charAt(at)) >= 0) {
             return at;
@@ -140,7 +143,7 @@ final class Markdown {
     }
 
     /// Checks whether the word could contain an emoji like `:fire:`. A time has two colons too, but stays readable.
-    private static boolean namesEmoji(String word) {
+    private static boolean mayNameEmoji(String word) {
         return word.chars().filter(c -> c == ':').count() > 1 && !isTime(word);
     }
 
@@ -151,18 +154,18 @@ final class Markdown {
         return hours >= 0
                 && end <= word.length()
                 && word.charAt(hours + 5) == ':'
-                && isDigits(word, hours)
-                && isDigits(word, hours + 3)
-                && isDigits(word, hours + 6)
+                && hasTwoDigitsAt(word, hours)
+                && hasTwoDigitsAt(word, hours + 3)
+                && hasTwoDigitsAt(word, hours + 6)
                 && word.indexOf(':', end) < 0;
     }
 
-    private static boolean isDigits(String word, int at) {
+    private static boolean hasTwoDigitsAt(String word, int at) {
         return Character.isDigit(word.charAt(at)) && Character.isDigit(word.charAt(at + 1));
     }
 
     /// Breaks up links and Discord's own domains. Discord detects invitations and gifts even without `://`.
-    private static String unlinked(String text) {
+    private static String breakLinks(String text) {
         var safe = TextEscaper.breakLinks(text);
         var out = new StringBuilder(safe.length());
         for (var at = 0; at < safe.length(); at++) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Our size limits for one message, all below Discord's. They count UTF-16 characters as posted, including escapes.
-final class MessageLimits {
+final class DiscordLimits {
     /// Discord allows 2,000. The sender adds up to a hundred characters of its own.
     static final int CONTENT = 1_800;
     /// Discord allows 4,000 for all texts in a message's components. The sender adds to these too.
@@ -22,11 +22,11 @@ final class MessageLimits {
 
     /// Returns the budgets for messages other than cards, largest first. Markup makes a text longer by an amount that
     /// is known only after rendering.
-    static List<MessageSizeLimits> sheets() {
+    static List<MessageSizeLimits> sheetBudgets() {
         return Stream.iterate(COMPONENTS - 100, most -> most > 200, most -> most * 7 / 10)
                 .map(most -> new MessageSizeLimits(most, most * 9 / 20, most * 4 / 5))
                 .toList();
     }
 
-    private MessageLimits() {}
+    private DiscordLimits() {}
 }

@@ -15,13 +15,13 @@ import java.util.Optional;
 import net.dv8tion.jda.api.modals.Modal;
 import org.junit.jupiter.api.Test;
 
-final class ModalsTest {
+final class DiscordModalsTest {
     private static final Card REPLACE = Scenes.waiting(Scenes.replace(), Scenes.ONE);
     private static final Card TOO_LONG = Scenes.waiting(Scenes.ofMany(60), Scenes.ONE);
 
     @Test
     void an_approval_names_cluster_plan_and_risk_and_takes_a_reason() {
-        var modal = Modals.approval(REPLACE);
+        var modal = DiscordModals.approvalForm(REPLACE);
         golden("modal-approve", modal);
         assertThat(modal.getTitle()).isEqualTo("Approve plan " + brief(REPLACE) + "?");
         assertThat(text(modal))
@@ -35,62 +35,65 @@ final class ModalsTest {
 
     @Test
     void a_disaster_is_approved_with_a_reason_and_the_name_of_the_cluster() {
-        var modal = Modals.approval(Scenes.waiting(Scenes.disaster(), Scenes.TWO));
+        var modal = DiscordModals.approvalForm(Scenes.waiting(Scenes.disaster(), Scenes.TWO));
         golden("modal-approve-disaster", modal);
         assertThat(inputs(modal)).containsExactly("cluster", "reason");
     }
 
     @Test
     void a_reason_is_wanted_where_the_rule_wants_one_and_the_ask_gave_none() {
-        assertThat(inputs(Modals.approval(Scenes.waiting(Scenes.replace(""), Scenes.WITH_REASON))))
+        assertThat(inputs(DiscordModals.approvalForm(Scenes.waiting(Scenes.replace(""), Scenes.WITH_REASON))))
                 .containsExactly("reason");
-        assertThat(inputs(Modals.approval(Scenes.waiting(Scenes.replace(), Scenes.WITH_REASON))))
+        assertThat(inputs(DiscordModals.approvalForm(Scenes.waiting(Scenes.replace(), Scenes.WITH_REASON))))
                 .containsExactly("reason?");
     }
 
     @Test
     void a_denial_wants_a_reason() {
-        var modal = Modals.denial(REPLACE);
+        var modal = DiscordModals.denialForm(REPLACE);
         golden("modal-deny", modal);
         assertThat(inputs(modal)).containsExactly("reason");
     }
 
     @Test
     void giving_up_a_run_takes_a_word() {
-        var modal = Modals.abort(Objects.requireNonNull(ScenesOfRun.cards().get("needs-person")));
+        var modal = DiscordModals.abortForm(
+                Objects.requireNonNull(ScenesOfRun.cards().get("needs-person")));
         golden("modal-abort", modal);
         assertThat(inputs(modal)).containsExactly("sure");
-        assertThat(Modals.isSure(" Abort")).isTrue();
-        assertThat(Modals.isSure("about")).isFalse();
+        assertThat(DiscordModals.confirmsAbort(" Abort")).isTrue();
+        assertThat(DiscordModals.confirmsAbort("about")).isFalse();
     }
 
     @Test
     void a_plan_that_the_card_could_not_show_is_approved_with_what_is_at_its_end_alone() {
-        var modal = Modals.approval(TOO_LONG);
+        var modal = DiscordModals.approvalForm(TOO_LONG);
         golden("modal-approve-after-reading", modal);
         assertThat(inputs(modal)).containsExactly("reading", "reason?");
         var digest = TOO_LONG.request().plan().digest().hex();
         var proof = digest.substring(60);
         assertThat(FullPlanLayout.toAttachment(TOO_LONG).text()).endsWith(proof + "\n");
-        for (var shown : List.of(CardMessage.of(TOO_LONG, Optional.empty()), CardMessage.preview(TOO_LONG))) {
-            assertThat(CardMessageTest.read(shown)).doesNotContain(digest);
+        for (var shown : List.of(DiscordCard.of(TOO_LONG, Optional.empty()), DiscordCard.renderPreview(TOO_LONG))) {
+            assertThat(DiscordCardTest.read(shown)).doesNotContain(digest);
         }
         assertThat(text(modal))
                 .doesNotContain(proof)
                 .contains(FullPlanLayout.toAttachment(TOO_LONG).fileName());
-        assertThat(Modals.isRead(digest, " " + proof.toUpperCase(Locale.ROOT))).isTrue();
-        assertThat(Modals.isRead(digest, digest.substring(0, 4))).isFalse();
-        assertThat(Modals.isRead(digest, "")).isFalse();
+        assertThat(DiscordModals.matchesDigestEnd(digest, " " + proof.toUpperCase(Locale.ROOT)))
+                .isTrue();
+        assertThat(DiscordModals.matchesDigestEnd(digest, digest.substring(0, 4)))
+                .isFalse();
+        assertThat(DiscordModals.matchesDigestEnd(digest, "")).isFalse();
     }
 
     @Test
     void each_carries_the_tag_of_the_button_that_opened_it() {
-        assertThat(tag(Modals.approval(REPLACE))).isEqualTo(ButtonId.APPROVE);
-        assertThat(tag(Modals.approval(Scenes.waiting(Scenes.disaster(), Scenes.TWO))))
+        assertThat(tag(DiscordModals.approvalForm(REPLACE))).isEqualTo(ButtonId.APPROVE);
+        assertThat(tag(DiscordModals.approvalForm(Scenes.waiting(Scenes.disaster(), Scenes.TWO))))
                 .isEqualTo(ButtonId.APPROVE_IN_WORDS);
-        assertThat(tag(Modals.approval(TOO_LONG))).isEqualTo(ButtonId.APPROVE_AFTER_READING);
-        assertThat(tag(Modals.denial(REPLACE))).isEqualTo(ButtonId.DENY);
-        assertThat(tag(Modals.abort(REPLACE))).isEqualTo(ButtonId.ABORT);
+        assertThat(tag(DiscordModals.approvalForm(TOO_LONG))).isEqualTo(ButtonId.APPROVE_AFTER_READING);
+        assertThat(tag(DiscordModals.denialForm(REPLACE))).isEqualTo(ButtonId.DENY);
+        assertThat(tag(DiscordModals.abortForm(REPLACE))).isEqualTo(ButtonId.ABORT);
     }
 
     private static void golden(String name, Modal modal) {

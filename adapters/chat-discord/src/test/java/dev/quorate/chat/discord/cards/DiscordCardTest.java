@@ -25,12 +25,12 @@ import org.junit.jupiter.api.TestFactory;
 
 /// The card in each of its states, letter by letter in golden files.
 @Tag("chats")
-final class CardMessageTest {
+final class DiscordCardTest {
     @TestFactory
     Stream<DynamicTest> each_state_is_written_as_its_golden_file_says() {
         return cards().entrySet().stream()
                 .map(card -> DynamicTest.dynamicTest(card.getKey(), () -> {
-                    var message = CardMessage.of(card.getValue(), Optional.empty());
+                    var message = DiscordCard.of(card.getValue(), Optional.empty());
                     Measure.isWithinLimits(message);
                     RenderedJson.matches("card-" + card.getKey(), List.of(message));
                 }));
@@ -61,9 +61,9 @@ final class CardMessageTest {
     @Test
     void who_sees_no_embeds_reads_the_steps_the_risk_the_arithmetic_and_the_digest() {
         for (var card : cards().values()) {
-            var json = RenderedJson.of(CardMessage.of(card, Optional.empty()));
+            var json = RenderedJson.of(DiscordCard.of(card, Optional.empty()));
             assertThat(json.path("embeds")).isEmpty();
-            assertThat(read(CardMessage.of(card, Optional.empty())).contains("After: "))
+            assertThat(read(DiscordCard.of(card, Optional.empty())).contains("After: "))
                     .as("a forecast")
                     .isEqualTo(card.state() == RunState.WAITING);
         }
@@ -119,8 +119,8 @@ final class CardMessageTest {
     void every_step_of_a_plan_that_fits_is_on_the_card() {
         for (var plan : List.of(Scenes.replace(), Scenes.disaster())) {
             var card = Scenes.waiting(plan, Scenes.TWO);
-            var shown = read(CardMessage.of(card, Optional.empty()));
-            assertThat(CardMessage.showsAll(card)).isTrue();
+            var shown = read(DiscordCard.of(card, Optional.empty()));
+            assertThat(DiscordCard.showsAll(card)).isTrue();
             CardView.unabridged(card)
                     .detailLines()
                     .forEach(line -> assertThat(shown).contains(line.toPlainText()));
@@ -136,7 +136,7 @@ final class CardMessageTest {
     @Test
     void a_plan_that_does_not_fit_says_how_much_is_missing_and_is_approved_after_reading_only() {
         var card = Scenes.waiting(Scenes.ofMany(60), Scenes.ONE);
-        var message = CardMessage.of(card, Optional.empty());
+        var message = DiscordCard.of(card, Optional.empty());
         Measure.isWithinLimits(message);
         assertThat(rows(card)).containsExactly("approve-after-reading deny", "plan recheck");
         assertThat(read(message))
@@ -148,10 +148,10 @@ final class CardMessageTest {
     void no_number_of_steps_breaks_a_limit_or_hides_one_in_silence() {
         for (var steps = 1; steps <= 120; steps += Sample.size(7, 1)) {
             var card = Scenes.waiting(Scenes.ofMany(steps), Scenes.TWO);
-            var message = CardMessage.of(card, Optional.empty());
+            var message = DiscordCard.of(card, Optional.empty());
             Measure.isWithinLimits(message);
             var last = read(message).contains((steps + 1) + " Remove the member");
-            assertThat(last).as("%s steps", steps).isEqualTo(CardMessage.showsAll(card));
+            assertThat(last).as("%s steps", steps).isEqualTo(DiscordCard.showsAll(card));
             assertThat(rows(card).getFirst()).startsWith(last ? "approve-in-words " : "approve-after-reading ");
         }
     }
@@ -159,7 +159,7 @@ final class CardMessageTest {
     @Test
     void a_preview_has_no_buttons_and_the_whole_plan_as_a_file() {
         var card = card("waiting");
-        var rendered = new ComponentRendering(Optional.empty()).renderNotice(new Notice.PlanPreviewed(card));
+        var rendered = new DiscordRenderer(Optional.empty()).renderNotice(new Notice.PlanPreviewed(card));
         Measure.isWithinLimits(rendered.message());
         RenderedJson.matches("preview", List.of(rendered.message()));
         assertThat(rows(RenderedJson.of(rendered.message()))).isEmpty();
@@ -170,7 +170,7 @@ final class CardMessageTest {
     @Test
     void every_card_wakes_people_and_mentions_nobody() {
         cards().forEach((name, card) -> {
-            var message = CardMessage.of(card, Optional.empty());
+            var message = DiscordCard.of(card, Optional.empty());
             assertThat(message.isSuppressedNotifications()).as(name).isFalse();
             assertThat(Oracle.alive(RenderedJson.of(message))).as(name).isEmpty();
         });
@@ -181,7 +181,7 @@ final class CardMessageTest {
     }
 
     private static MessageCreateData message(String name) {
-        return CardMessage.of(card(name), Optional.empty());
+        return DiscordCard.of(card(name), Optional.empty());
     }
 
     private static Card card(String name) {
@@ -194,7 +194,7 @@ final class CardMessageTest {
 
     /// The actions of each row.
     private static List<String> rows(Card card) {
-        return rows(RenderedJson.of(CardMessage.of(card, Optional.empty())))
+        return rows(RenderedJson.of(DiscordCard.of(card, Optional.empty())))
                 .map(row -> RenderedJson.all(row.path("components")).stream()
                         .map(button -> ButtonTag.parse(button.path("custom_id").asText())
                                 .orElseThrow()
@@ -205,7 +205,7 @@ final class CardMessageTest {
     }
 
     private static List<JsonNode> buttons(Card card) {
-        return rows(RenderedJson.of(CardMessage.of(card, Optional.empty())))
+        return rows(RenderedJson.of(DiscordCard.of(card, Optional.empty())))
                 .flatMap(row -> RenderedJson.all(row.path("components")).stream())
                 .toList();
     }

@@ -12,28 +12,31 @@ import net.dv8tion.jda.api.components.buttons.Button;
 import net.dv8tion.jda.api.components.buttons.ButtonStyle;
 
 /// A card's choices as buttons. Those that decide come first; read-only ones are below, out of the thumb's way.
-final class Buttons {
-    private Buttons() {}
+final class DiscordButtons {
+    private DiscordButtons() {}
 
     /// - `whole`: whether the card shows every step
     static List<MessageTopLevelComponent> of(Card card, boolean whole) {
         var choices = CardButtons.of(card, whole);
-        var deciding =
-                choices.stream().filter(cardButton -> !looks(cardButton.id())).toList();
-        var looking =
-                choices.stream().filter(cardButton -> looks(cardButton.id())).toList();
-        return Stream.of(deciding, looking)
+        var deciding = choices.stream()
+                .filter(cardButton -> !isReadOnly(cardButton.id()))
+                .toList();
+        var readOnly = choices.stream()
+                .filter(cardButton -> isReadOnly(cardButton.id()))
+                .toList();
+        return Stream.of(deciding, readOnly)
                 .filter(row -> !row.isEmpty())
-                .<MessageTopLevelComponent>map(row -> ActionRow.of(
-                        row.stream().map(cardButton -> button(card, cardButton)).toList()))
+                .<MessageTopLevelComponent>map(row -> ActionRow.of(row.stream()
+                        .map(cardButton -> toButton(card, cardButton))
+                        .toList()))
                 .toList();
     }
 
-    private static boolean looks(ButtonId id) {
+    private static boolean isReadOnly(ButtonId id) {
         return id == ButtonId.PLAN || id == ButtonId.RECHECK;
     }
 
-    private static Button button(Card card, CardButton cardButton) {
+    private static Button toButton(Card card, CardButton cardButton) {
         var style = switch (cardButton.weight()) {
             case PLAIN -> ButtonStyle.SECONDARY;
             case PRIMARY -> ButtonStyle.PRIMARY;

@@ -11,66 +11,68 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-final class MarkdownTest {
+final class DiscordMarkdownTest {
     @Test
     void names_and_addresses_stay_as_they_are() {
-        assertThat(Markdown.of(Line.of("prod-eu waiting: replace 10.0.1.2:2380 at 02:11:40 UTC (3.4.23), 50 %.")))
+        assertThat(DiscordMarkdown.of(
+                        Line.of("prod-eu waiting: replace 10.0.1.2:2380 at 02:11:40 UTC (3.4.23), 50 %.")))
                 .isEqualTo("prod-eu waiting: replace 10.0.1.2:2380 at 02:11:40 UTC (3.4.23), 50 %.");
     }
 
     @Test
     void what_would_work_is_shown_instead() {
-        assertThat(Markdown.of(Line.of("<t:1:R> *a* _b_ ~~c~~ ||d|| `e` [f](g) :fire: \\")))
+        assertThat(DiscordMarkdown.of(Line.of("<t:1:R> *a* _b_ ~~c~~ ||d|| `e` [f](g) :fire: \\")))
                 .isEqualTo(
                         "\\<t\\:1\\:R\\> \\*a\\* \\_b\\_ \\~\\~c\\~\\~ \\|\\|d\\|\\| \\`e\\` \\[f](g) \\:fire\\: \\\\");
     }
 
     @Test
     void a_time_is_no_emoji_and_nothing_like_one_is_a_time() {
-        assertThat(Markdown.of(Line.of("at 2026-11-22T02:11:40Z, 02:11:40.")))
+        assertThat(DiscordMarkdown.of(Line.of("at 2026-11-22T02:11:40Z, 02:11:40.")))
                 .isEqualTo("at 2026-11-22T02:11:40Z, 02:11:40.");
-        assertThat(Markdown.of(Line.of("1:100: 02:11:40: 02:11:x a::b fe80::1%e")))
+        assertThat(DiscordMarkdown.of(Line.of("1:100: 02:11:40: 02:11:x a::b fe80::1%e")))
                 .isEqualTo("1\\:100\\: 02\\:11\\:40\\: 02\\:11\\:x a\\:\\:b fe80\\:\\:1%e");
     }
 
     @Test
     void what_begins_a_line_begins_no_list_heading_or_quote() {
-        assertThat(Markdown.of(Line.of("1. Stop"))).isEqualTo("1\\. Stop");
-        assertThat(Markdown.of(Line.of("  - a - b"))).isEqualTo("  \\- a - b");
-        assertThat(Markdown.of(Line.of("-# a"))).isEqualTo("\\-\\# a");
-        assertThat(Markdown.of(Line.of("# a"))).isEqualTo("\\# a");
-        assertThat(Markdown.of(Line.of("> a"))).isEqualTo("\\> a");
+        assertThat(DiscordMarkdown.of(Line.of("1. Stop"))).isEqualTo("1\\. Stop");
+        assertThat(DiscordMarkdown.of(Line.of("  - a - b"))).isEqualTo("  \\- a - b");
+        assertThat(DiscordMarkdown.of(Line.of("-# a"))).isEqualTo("\\-\\# a");
+        assertThat(DiscordMarkdown.of(Line.of("# a"))).isEqualTo("\\# a");
+        assertThat(DiscordMarkdown.of(Line.of("> a"))).isEqualTo("\\> a");
     }
 
     @Test
     void an_address_can_be_read_and_not_clicked() {
-        assertThat(Markdown.of(Line.of("see http://wiki.example/etcd @here or discord.gg/x")))
+        assertThat(DiscordMarkdown.of(Line.of("see http://wiki.example/etcd @here or discord.gg/x")))
                 .isEqualTo("see http\\[:]//wiki.example/etcd (at)here or discord\\[.]gg/x");
     }
 
     @Test
     void a_letter_that_grows_when_it_is_small_keeps_no_invitation_alive() {
-        assertThat(Markdown.of(Line.of("İ Discord.gg/x discordapp.com/invite/x")))
+        assertThat(DiscordMarkdown.of(Line.of("İ Discord.gg/x discordapp.com/invite/x")))
                 .isEqualTo("İ Discord\\[.]gg/x discordapp\\[.]com/invite/x");
     }
 
     @Test
     void blanks_stay_outside_of_bold_and_neighbors_become_one() {
-        assertThat(Markdown.of(Line.bold("a ").andBold("b ").and("c").andCode(" d ")))
+        assertThat(DiscordMarkdown.of(Line.bold("a ").andBold("b ").and("c").andCode(" d ")))
                 .isEqualTo("**a b** c `d` ");
-        assertThat(Markdown.of(Line.bold("  ").and("a"))).isEqualTo("  a");
+        assertThat(DiscordMarkdown.of(Line.bold("  ").and("a"))).isEqualTo("  a");
     }
 
     @Test
     void a_host_cannot_close_its_fence() {
-        assertThat(Markdown.fence(List.of(Line.of("| ```"), Line.of("# x")))).isEqualTo("```\n| '''\n# x\n```");
+        assertThat(DiscordMarkdown.codeBlock(List.of(Line.of("| ```"), Line.of("# x"))))
+                .isEqualTo("```\n| '''\n# x\n```");
     }
 
     @Test
     void a_line_is_cut_by_what_is_posted_of_it() {
         var line = Line.of("*".repeat(500));
-        assertThat(Markdown.of(line, 200)).hasSizeBetween(150, 200).endsWith("\\[cut]");
-        assertThat(Markdown.of(List.of(line, line, Line.of("end")), 300))
+        assertThat(DiscordMarkdown.of(line, 200)).hasSizeBetween(150, 200).endsWith("\\[cut]");
+        assertThat(DiscordMarkdown.of(List.of(line, line, Line.of("end")), 300))
                 .hasSizeBetween(150, 300)
                 .endsWith("\nend");
     }
@@ -84,7 +86,7 @@ final class MarkdownTest {
             line = line.andBold(Line.of(hostile.line()).truncate(400).toPlainText())
                     .and(" ");
             line = line.andCode(Line.of(hostile.line()).truncate(400).toPlainText());
-            var text = Markdown.of(line);
+            var text = DiscordMarkdown.of(line);
             assertThat(Oracle.aliveIn(text)).isEmpty();
             assertThat(letters(Reading.of(text))).isEqualTo(expected(line));
         }

@@ -11,34 +11,34 @@ import java.util.function.Function;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 
 /// Renders notices as Discord markdown and components.
-public final class ComponentRendering extends SheetChatRenderer<MessageCreateData> {
-    public ComponentRendering(Optional<WebPageAddress> page) {
+public final class DiscordRenderer extends SheetChatRenderer<MessageCreateData> {
+    public DiscordRenderer(Optional<WebPageAddress> page) {
         super(page);
     }
 
     @Override
     public MessageCreateData renderCard(Card card) {
-        return CardMessage.of(card, linkOf(card));
+        return DiscordCard.of(card, linkOf(card));
     }
 
     @Override
     public boolean showsAll(Card card) {
-        return CardMessage.showsAll(card);
+        return DiscordCard.showsAll(card);
     }
 
     @Override
     protected MessageCreateData renderPreview(Card card) {
-        return CardMessage.preview(card);
+        return DiscordCard.renderPreview(card);
     }
 
     @Override
     protected RenderedNotice<MessageCreateData> renderSheet(
             Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
-        return SheetRenderer.rendered(sheet, silent);
+        return SheetRenderer.render(sheet, silent);
     }
 
     @Override
     public Optional<MessageCreateData> tryJoin(MessageCreateData first, MessageCreateData next) {
-        return SheetRenderer.joined(first, next);
+        return SheetRenderer.tryJoin(first, next);
     }
 }
