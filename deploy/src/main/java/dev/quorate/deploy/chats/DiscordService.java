@@ -4,7 +4,7 @@ import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.DiscordSettings;
 import dev.quorate.chat.discord.api.DiscordSetupCheck;
 import dev.quorate.chat.discord.api.DiscordToken;
-import dev.quorate.chat.discord.inbound.Gateway;
+import dev.quorate.chat.discord.inbound.DiscordGateway;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
@@ -80,7 +80,8 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
 
     @Override
     public List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException {
-        var gateway = gatewayUrl.or(() -> Optional.of(Gateway.Address.OWN).filter(_ -> apiUrl.equals(OWN)));
+        var gateway =
+                gatewayUrl.or(() -> Optional.of(DiscordGateway.Address.OWN).filter(_ -> apiUrl.equals(OWN)));
         return way.examine(
                 Stream.concat(Stream.of(apiUrl), gateway.stream()).toList(),
                 network -> DiscordSetupCheck.run(apiUrl, network, token.as(DiscordToken::new), guilds, rooms, clock));

@@ -7,9 +7,9 @@ import dev.quorate.chat.discord.api.DiscordDirectory;
 import dev.quorate.chat.discord.api.DiscordRest;
 import dev.quorate.chat.discord.api.InteractionTokens;
 import dev.quorate.chat.discord.cards.DiscordRenderer;
-import dev.quorate.chat.discord.inbound.Completion;
+import dev.quorate.chat.discord.inbound.DiscordGateway;
 import dev.quorate.chat.discord.inbound.DiscordListener;
-import dev.quorate.chat.discord.inbound.Gateway;
+import dev.quorate.chat.discord.inbound.OptionCompleter;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
@@ -29,10 +29,10 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
     private final DiscordRest rest;
     private final InteractionTokens tokens;
     private final DiscordDirectory directory;
-    private Optional<Gateway> gateway = Optional.empty();
+    private Optional<DiscordGateway> gateway = Optional.empty();
 
     /// The subcommands of `/quorate`, and the completion for their options.
-    public record SlashCommands(List<CommandForm> offers, Completion completion) {
+    public record SlashCommands(List<CommandForm> offers, OptionCompleter completion) {
         public SlashCommands {
             offers = List.copyOf(offers);
         }
@@ -62,9 +62,9 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
                 new ButtonResponder(cards),
                 tokens,
                 clock);
-        var address =
-                new Gateway.Address(settings.apiUrl(), settings.gatewayUrl(), settings.token(), settings.network());
-        var begun = inbound.through(address, rest, breaker);
+        var address = new DiscordGateway.Address(
+                settings.apiUrl(), settings.gatewayUrl(), settings.token(), settings.network());
+        var begun = inbound.createGateway(address, rest, breaker);
         begun.start();
         gateway = Optional.of(begun);
         deliveryLoop.start();
@@ -72,7 +72,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
 
     @Override
     public synchronized Optional<ConnectionState> connectionState() {
-        return gateway.map(Gateway::reach);
+        return gateway.map(DiscordGateway::connectionState);
     }
 
     @Override
@@ -87,7 +87,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
 
     @Override
     public synchronized void close() {
-        gateway.ifPresent(Gateway::close);
+        gateway.ifPresent(DiscordGateway::close);
         deliveryLoop.close();
         rest.close();
     }

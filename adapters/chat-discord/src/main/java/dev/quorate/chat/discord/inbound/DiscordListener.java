@@ -17,10 +17,10 @@ import java.util.Set;
 public record DiscordListener(
         Set<String> guilds,
         List<CommandForm> offers,
-        Completion completion,
+        OptionCompleter completion,
         MessageHandler handler,
         MessageIndex messageIndex,
-        Forms forms,
+        ButtonForms forms,
         InteractionTokens tokens,
         Clock clock) {
     public DiscordListener {
@@ -29,20 +29,20 @@ public record DiscordListener(
     }
 
     /// Creates the gateway. Throws if the commands exceed Discord's limits.
-    public Gateway through(Gateway.Address address, DiscordRest rest, CircuitBreaker breaker) {
-        var tree = new CommandTree(offers);
-        tree.inGuild();
-        var answers = new Acknowledger(tokens);
-        return new Gateway(
+    public DiscordGateway createGateway(DiscordGateway.Address address, DiscordRest rest, CircuitBreaker breaker) {
+        var tree = new SlashCommandTree(offers);
+        tree.guildCommands();
+        var answers = new InteractionAcknowledger(tokens);
+        return new DiscordGateway(
                 address,
                 rest,
                 breaker,
                 new EventRouter(
                         tree,
                         guilds,
-                        new IncomingMessages(guilds, handler),
-                        new Interactions(tree, completion, guilds, handler, answers),
-                        new Clicks(messageIndex, forms, guilds, handler, answers, clock)),
+                        new DiscordMessageHandler(guilds, handler),
+                        new SlashCommandHandler(tree, completion, guilds, handler, answers),
+                        new DiscordClickHandler(messageIndex, forms, guilds, handler, answers, clock)),
                 clock);
     }
 }

@@ -19,7 +19,11 @@ import org.slf4j.LoggerFactory;
 
 /// Dispatches Discord's events by type. Registers the whole `/quorate` only in the guilds that the bot serves.
 record EventRouter(
-        CommandTree tree, Set<String> guilds, IncomingMessages messages, Interactions interactions, Clicks clicks)
+        SlashCommandTree tree,
+        Set<String> guilds,
+        DiscordMessageHandler messages,
+        SlashCommandHandler interactions,
+        DiscordClickHandler clicks)
         implements EventListener {
     private static final Logger LOG = LoggerFactory.getLogger(EventRouter.class);
 
@@ -27,30 +31,30 @@ record EventRouter(
     public void onEvent(GenericEvent event) {
         switch (event) {
             case RawGatewayEvent raw
-            when raw.getType().equals("MESSAGE_CREATE") -> messages.hidden(raw.getJDA(), raw.getPayload());
-            case MessageReceivedEvent written -> messages.written(written.getMessage());
-            case SlashCommandInteractionEvent command -> interactions.commanded(command);
-            case CommandAutoCompleteInteractionEvent typing -> interactions.completing(typing);
-            case ButtonInteractionEvent click -> clicks.clicked(click);
-            case ModalInteractionEvent form -> clicks.submitted(form);
-            case ReadyEvent ready -> connected(ready.getJDA());
-            case GuildReadyEvent there -> entered(there.getGuild());
-            case GuildJoinEvent there -> entered(there.getGuild());
+            when raw.getType().equals("MESSAGE_CREATE") -> messages.onRawMessage(raw.getJDA(), raw.getPayload());
+            case MessageReceivedEvent written -> messages.onMessage(written.getMessage());
+            case SlashCommandInteractionEvent command -> interactions.onCommand(command);
+            case CommandAutoCompleteInteractionEvent typing -> interactions.onAutocomplete(typing);
+            case ButtonInteractionEvent click -> clicks.onClick(click);
+            case ModalInteractionEvent form -> clicks.onSubmit(form);
+            case ReadyEvent ready -> registerGlobalCommand(ready.getJDA());
+            case GuildReadyEvent there -> registerGuildCommands(there.getGuild());
+            case GuildJoinEvent there -> registerGuildCommands(there.getGuild());
             default -> {}
         }
     }
 
-    private void connected(JDA discord) {
-        discord.upsertCommand(tree.global())
+    private void registerGlobalCommand(JDA discord) {
+        discord.upsertCommand(tree.globalCommand())
                 .queue(
                         _ -> {},
                         why -> LOG.warn(
                                 "Discord did not take the global /{}: {}. Mention me for its commands",
-                                CommandTree.ROOT,
+                                SlashCommandTree.ROOT,
                                 why.getMessage()));
     }
 
-    private void entered(Guild guild) {
+    private void registerGuildCommands(Guild guild) {
         if (!guilds.contains(guild.getId())) {
             LOG.warn(
                     "The bot is in guild {} ({}), which is not under chats.discord.guilds: nothing there is heard."
@@ -60,13 +64,13 @@ record EventRouter(
             return;
         }
         guild.updateCommands()
-                .addCommands(tree.inGuild())
+                .addCommands(tree.guildCommands())
                 .queue(
-                        _ -> LOG.info("Discord: /{} is there in guild {}", CommandTree.ROOT, guild.getId()),
+                        _ -> LOG.info("Discord: /{} is there in guild {}", SlashCommandTree.ROOT, guild.getId()),
                         why -> LOG.warn(
                                 "Discord did not take /{} in guild {}: {}. Install the app there again, with the link"
                                         + " of docs/start/discord.md; until then mentions work",
-                                CommandTree.ROOT,
+                                SlashCommandTree.ROOT,
                                 guild.getId(),
                                 why.getMessage()));
     }

@@ -11,7 +11,7 @@ final class GatewayAdvice {
     private GatewayAdvice() {}
 
     /// Returns the advice for a close code, or empty if the problem may be temporary.
-    static Optional<String> about(int closeCode) {
+    static Optional<String> forCloseCode(int closeCode) {
         return switch (closeCode) {
             case 4004 -> Optional.of(BAD_TOKEN);
             case 4010, 4011 ->

@@ -37,7 +37,7 @@ final class DiscordListenerTest {
 
     private FakeDiscord discord;
     private Listener listener;
-    private Gateway gateway;
+    private DiscordGateway gateway;
     private Person alice;
 
     @BeforeEach
@@ -50,7 +50,7 @@ final class DiscordListenerTest {
         listener = new Listener();
         gateway = listener.gateway(discord, new WallClock());
         gateway.start();
-        Await.until("the gateway", () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("the gateway", () -> gateway.connectionState() instanceof ConnectionState.Ready);
         Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
     }
 
@@ -137,7 +137,7 @@ final class DiscordListenerTest {
     void each_command_filled_in_is_parsed_as_its_sentence() {
         var filled = new HashMap<String, Integer>();
         var paths = new HashMap<String, String>();
-        for (var command : new CommandTree(Listener.grammar().forms()).inGuild()) {
+        for (var command : new SlashCommandTree(Listener.grammar().forms()).guildCommands()) {
             paths.put(command.getName().replace("quorate-", ""), "quorate-");
             command.getSubcommands().forEach(sub -> paths.put(sub.getName(), "quorate "));
         }
@@ -256,7 +256,7 @@ final class DiscordListenerTest {
 
         var opened = press(card, ButtonId.ABORT);
         opened.awaitAnswer();
-        assertThat(refusal(alice.submits(opened, Map.of("sure", "well")))).isEqualTo(Clicks.NOT_SURE);
+        assertThat(refusal(alice.submits(opened, Map.of("sure", "well")))).isEqualTo(DiscordClickHandler.NOT_SURE);
         var again = press(card, ButtonId.ABORT);
         again.awaitAnswer();
         alice.submits(again, Map.of("sure", "abort")).awaitAnswer();

@@ -36,7 +36,7 @@ import net.dv8tion.jda.api.modals.Modal;
 
 /// Fakes everything that the inbound side calls, and records what it receives. It accepts each delivery once, as the
 /// engine does.
-final class Listener implements MessageHandler, MessageIndex, Forms, Completion, AutoCloseable {
+final class Listener implements MessageHandler, MessageIndex, ButtonForms, OptionCompleter, AutoCloseable {
     static final String DIGEST = "ab12".repeat(16);
 
     private record Named(String name, Phrase phrase, String summary) implements Runbook {
@@ -62,15 +62,16 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
     private Optional<DiscordRest> rest = Optional.empty();
     private volatile Runnable effort = () -> {};
 
-    Gateway gateway(FakeDiscord discord, Clock clock) {
+    DiscordGateway gateway(FakeDiscord discord, Clock clock) {
         return gateway(discord, clock, new DiscordToken(FakeDiscord.TOKEN));
     }
 
-    Gateway gateway(FakeDiscord discord, Clock clock, DiscordToken token) {
+    DiscordGateway gateway(FakeDiscord discord, Clock clock, DiscordToken token) {
         var breaker = new CircuitBreaker(clock);
         var calls = new DiscordRest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
         rest = Optional.of(calls);
-        var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
+        var address = new DiscordGateway.Address(
+                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
         return new DiscordListener(
                         Set.of(FakeDiscord.GUILD),
                         grammar().forms(),
@@ -80,7 +81,7 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
                         this,
                         new InteractionTokens(clock),
                         clock)
-                .through(address, calls, breaker);
+                .createGateway(address, calls, breaker);
     }
 
     /// Sets work to run for each message, to add a delay or a failure.
@@ -140,27 +141,27 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
     }
 
     @Override
-    public Optional<Modal> approval(String digest) {
+    public Optional<Modal> approvalForm(String digest) {
         return Optional.of(modal(ButtonId.APPROVE, digest, "reason", "cluster"));
     }
 
     @Override
-    public Optional<Modal> denial(String digest) {
+    public Optional<Modal> denialForm(String digest) {
         return Optional.of(modal(ButtonId.DENY, digest, "reason"));
     }
 
     @Override
-    public Optional<Modal> abort(String digest) {
+    public Optional<Modal> abortForm(String digest) {
         return Optional.of(modal(ButtonId.ABORT, digest, "sure"));
     }
 
     @Override
-    public void show(String digest, DiscordLocation location) {
+    public void showPlan(String digest, DiscordLocation location) {
         asides.add("show " + digest + " to " + location.user());
     }
 
     @Override
-    public List<CompletionItem> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
+    public List<CompletionItem> suggest(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
         return List.of(
                 new CompletionItem("10.0.1.2", kind + " in " + room + " of " + cluster.orElse("any") + ", " + typed));
     }

@@ -29,7 +29,7 @@ final class SessionEventsTest {
     private final Queue<Held> resumes = new ConcurrentLinkedQueue<>();
     private FakeDiscord discord;
     private DiscordRest rest;
-    private Gateway gateway;
+    private DiscordGateway gateway;
 
     private record Held(Thread thread, Semaphore gate) {
         void finish() {
@@ -45,10 +45,11 @@ final class SessionEventsTest {
         var breaker = new CircuitBreaker(clock);
         discord = FakeDiscord.start(clock);
         rest = new DiscordRest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
-        var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
-        gateway = new Gateway(address, rest, breaker, this::receive, clock);
+        var address = new DiscordGateway.Address(
+                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
+        gateway = new DiscordGateway(address, rest, breaker, this::receive, clock);
         gateway.start();
-        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("readiness", () -> gateway.connectionState() instanceof ConnectionState.Ready);
     }
 
     @AfterEach
@@ -64,7 +65,8 @@ final class SessionEventsTest {
         next(resumes).finish();
         next(losses).finish();
 
-        assertThat(gateway.reach()).isEqualTo(new ConnectionState.Ready("connected to the gateway, where it was left"));
+        assertThat(gateway.connectionState())
+                .isEqualTo(new ConnectionState.Ready("connected to the gateway, where it was left"));
     }
 
     @Test
@@ -77,7 +79,7 @@ final class SessionEventsTest {
         next(losses).finish();
         resume.finish();
 
-        assertThat(gateway.reach()).isEqualTo(new ConnectionState.Connecting("the connection was lost"));
+        assertThat(gateway.connectionState()).isEqualTo(new ConnectionState.Connecting("the connection was lost"));
     }
 
     private void receive(GenericEvent event) {

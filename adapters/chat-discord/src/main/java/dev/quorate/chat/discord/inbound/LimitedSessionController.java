@@ -11,15 +11,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Lets JDA start a session when the budget allows. Resumes bypass this class, because they cost nothing.
-final class Sessions implements SessionController {
-    private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
+final class LimitedSessionController implements SessionController {
+    private static final Logger LOG = LoggerFactory.getLogger(LimitedSessionController.class);
 
     private final String gateway;
-    private final IdentifyBudget budget;
+    private final SessionStartLimiter budget;
     private final Clock clock;
     private final Map<SessionConnectNode, Thread> waiting = new HashMap<>();
 
-    Sessions(String gateway, IdentifyBudget budget, Clock clock) {
+    LimitedSessionController(String gateway, SessionStartLimiter budget, Clock clock) {
         this.gateway = gateway;
         this.budget = budget;
         this.clock = clock;
@@ -37,7 +37,7 @@ final class Sessions implements SessionController {
 
     @Override
     public synchronized void appendSession(SessionConnectNode node) {
-        waiting.put(node, Thread.ofVirtual().name("discord-session").start(() -> begin(node)));
+        waiting.put(node, Thread.ofVirtual().name("discord-session").start(() -> startSession(node)));
     }
 
     @Override
@@ -48,14 +48,14 @@ final class Sessions implements SessionController {
         }
     }
 
-    private void begin(SessionConnectNode node) {
+    private void startSession(SessionConnectNode node) {
         try {
             for (var tries = 1; ; tries++) {
-                budget.spend();
-                if (isBegun(node)) {
+                budget.awaitTurn();
+                if (tryStart(node)) {
                     return;
                 }
-                budget.giveBack();
+                budget.refund();
                 clock.pause(Reconnector.backoffAfter(tries));
             }
         } catch (InterruptedException _) {
@@ -65,17 +65,17 @@ final class Sessions implements SessionController {
         }
     }
 
-    private static boolean isBegun(SessionConnectNode node) throws InterruptedException {
+    private static boolean tryStart(SessionConnectNode node) throws InterruptedException {
         try {
             node.run(true);
             return true;
         } catch (IllegalStateException | ErrorResponseException e) {
-            LOG.warn("Discord's gateway is not reached yet: {}", reason(e));
+            LOG.warn("Discord's gateway is not reached yet: {}", causeMessage(e));
             return false;
         }
     }
 
-    private static String reason(Throwable failed) {
+    private static String causeMessage(Throwable failed) {
         var cause = failed.getCause();
         return String.valueOf((cause == null ? failed : cause).getMessage());
     }

@@ -18,21 +18,21 @@ import org.slf4j.LoggerFactory;
 
 /// Handles messages that mention the bot or reply to it; other input must be a command. Discord hides the content of
 /// other messages, because we do not request the privilege to read them. Edits are ignored.
-record IncomingMessages(Set<String> guilds, MessageHandler handler) {
-    private static final Logger LOG = LoggerFactory.getLogger(IncomingMessages.class);
+record DiscordMessageHandler(Set<String> guilds, MessageHandler handler) {
+    private static final Logger LOG = LoggerFactory.getLogger(DiscordMessageHandler.class);
 
     private static final String NOT_SHOWN =
             "I did nothing. You mentioned my role, and Discord does not show me what you"
                     + " wrote there. Use `/quorate`, or mention me and not the role of my name.";
 
-    void written(Message message) {
+    void onMessage(Message message) {
         if (!isWrittenByAPerson(message) || message.getContentRaw().isBlank()) {
             return;
         }
-        Origin.of(message, guilds)
+        InputOrigin.of(message, guilds)
                 .locate(message.getId(), message.getAuthor().getId())
                 .ifPresent(location ->
-                        manner(message, location).ifPresent(addressing -> handle(message, location, addressing)));
+                        addressingOf(message, location).ifPresent(addressing -> handle(message, location, addressing)));
     }
 
     /// The two-person rule needs people, so bots, webhooks and Discord's system messages do not count.
@@ -47,12 +47,12 @@ record IncomingMessages(Set<String> guilds, MessageHandler handler) {
     }
 
     /// Discord shows us a reply to one of our messages, whether or not it is meant for us.
-    private static Optional<Addressing> manner(Message message, DiscordLocation location) {
+    private static Optional<Addressing> addressingOf(Message message, DiscordLocation location) {
         if (location.isDirect()) {
             return Optional.of(Addressing.PRIVATE);
         }
         var self = message.getJDA().getSelfUser();
-        if (mentions(message, self.getId()) || ownRole(message).isPresent()) {
+        if (mentionsBot(message, self.getId()) || mentionedOwnRole(message).isPresent()) {
             return Optional.of(Addressing.ADDRESSED);
         }
         return message.getMentions().isMentioned(self, Message.MentionType.USER)
@@ -62,7 +62,7 @@ record IncomingMessages(Set<String> guilds, MessageHandler handler) {
 
     /// Replies to a raw message that mentions only our role. Discord hides its text from us, but its author expects an
     /// answer.
-    void hidden(JDA jda, DataObject message) {
+    void onRawMessage(JDA jda, DataObject message) {
         if (message.getString("content", "").isBlank()
                 && !message.getObject("author").getBoolean("bot")) {
             Optional.of(message.getString("guild_id", ""))
@@ -83,7 +83,7 @@ record IncomingMessages(Set<String> guilds, MessageHandler handler) {
 
     /// Returns the role that Discord made for the bot, if it is mentioned. It has the bot's name, so people pick it
     /// instead of the bot.
-    private static Optional<String> ownRole(Message message) {
+    private static Optional<String> mentionedOwnRole(Message message) {
         return Optional.of(message)
                 .filter(Message::isFromGuild)
                 .map(said -> said.getGuild().getBotRole())
@@ -91,17 +91,17 @@ record IncomingMessages(Set<String> guilds, MessageHandler handler) {
                 .map(Role::getId);
     }
 
-    private static boolean mentions(Message message, String self) {
+    private static boolean mentionsBot(Message message, String self) {
         var content = message.getContentRaw();
         return content.contains("<@" + self + ">") || content.contains("<@!" + self + ">");
     }
 
     private void handle(Message message, DiscordLocation location, Addressing addressing) {
         var content = message.getContentRaw();
-        var said = ownRole(message)
+        var said = mentionedOwnRole(message)
                 .map(role -> content.replace("<@&" + role + ">", " "))
                 .orElse(content);
-        var text = IncomingText.typed(said, message.getJDA().getSelfUser().getId());
+        var text = DiscordText.toPlainText(said, message.getJDA().getSelfUser().getId());
         try {
             handler.handle(location.toIncoming(text, addressing, "msg/" + message.getId()));
         } catch (RuntimeException e) {

@@ -17,8 +17,12 @@ import net.dv8tion.jda.api.interactions.commands.OptionMapping;
 import net.dv8tion.jda.api.interactions.commands.SlashCommandInteraction;
 
 /// Turns `/quorate` into the equivalent typed command, and suggests values while somebody fills it in.
-record Interactions(
-        CommandTree tree, Completion completion, Set<String> guilds, MessageHandler handler, Acknowledger answers) {
+record SlashCommandHandler(
+        SlashCommandTree tree,
+        OptionCompleter completion,
+        Set<String> guilds,
+        MessageHandler handler,
+        InteractionAcknowledger answers) {
     static final String NOT_HERE = "I did nothing. I answer in the channels of the servers that I am set up for, and"
             + " questions in a direct message to me.";
 
@@ -26,46 +30,50 @@ record Interactions(
     private static final int LONGEST_CHOICE = 100;
     private static final int SHOWN = 300;
 
-    void commanded(SlashCommandInteraction command) {
-        var sentence =
-                tree.find(command.getFullCommandName()).map(commandForm -> commandForm.toCommandText(filled(command)));
+    void onCommand(SlashCommandInteraction command) {
+        var sentence = tree.find(command.getFullCommandName())
+                .map(commandForm -> commandForm.toCommandText(optionValues(command)));
         var user = command.getUser();
         if (user.isBot() || user.isSystem() || sentence.isEmpty()) {
-            answers.refused(
+            answers.refuse(
                     command, "I did nothing. I do not know this command any more; type / to see the current commands.");
             return;
         }
-        switch (Origin.of(command, guilds)) {
-            case Origin.Room room -> said(command, room.commanded(command.getId(), user.getId()), sentence.get());
-            case Origin.Direct(var channel) ->
-                said(command, DiscordLocation.inDirectMessage(channel, command.getId(), user.getId()), sentence.get());
-            case Origin.Elsewhere _ -> answers.refused(command, NOT_HERE);
+        switch (InputOrigin.of(command, guilds)) {
+            case InputOrigin.Room room ->
+                sendCommand(command, room.commandLocation(command.getId(), user.getId()), sentence.get());
+            case InputOrigin.Direct(var channel) ->
+                sendCommand(
+                        command,
+                        DiscordLocation.inDirectMessage(channel, command.getId(), user.getId()),
+                        sentence.get());
+            case InputOrigin.Elsewhere _ -> answers.refuse(command, NOT_HERE);
         }
     }
 
     /// The handler returns in time, and tells the person if it could not keep the words.
-    private void said(SlashCommandInteraction command, DiscordLocation location, String sentence) {
-        answers.expect(location);
+    private void sendCommand(SlashCommandInteraction command, DiscordLocation location, String sentence) {
+        answers.markPending(location);
         handler.handle(location.toCommand(sentence, "cmd/" + command.getId()));
-        answers.taken(command, location, read(sentence));
+        answers.acknowledge(command, location, echoText(sentence));
     }
 
     /// Echoes the command but promises no answer, because a user who sends too much at once is silently ignored.
-    private static String read(String sentence) {
+    private static String echoText(String sentence) {
         return "I read: `" + TextEscaper.truncate(TextEscaper.escapeLabel(sentence), SHOWN) + "`";
     }
 
-    private static Map<String, String> filled(CommandInteractionPayload command) {
+    private static Map<String, String> optionValues(CommandInteractionPayload command) {
         return command.getOptions().stream()
                 .collect(Collectors.toMap(OptionMapping::getName, option -> TypedText.normalize(option.getAsString())));
     }
 
     /// Suggests values only in our rooms, because the names of clusters and members are not for everybody.
-    void completing(CommandAutoCompleteInteraction typing) {
-        var choices = Origin.of(typing, guilds) instanceof Origin.Room room
-                ? choices(typing, room)
+    void onAutocomplete(CommandAutoCompleteInteraction typing) {
+        var choices = InputOrigin.of(typing, guilds) instanceof InputOrigin.Room room
+                ? findCandidates(typing, room)
                 : List.<CompletionItem>of();
-        answers.choices(
+        answers.suggest(
                 typing,
                 choices.stream()
                         .filter(choice -> choice.value().length() <= LONGEST_CHOICE)
@@ -76,11 +84,11 @@ record Interactions(
                         .toList());
     }
 
-    private List<CompletionItem> choices(CommandAutoCompleteInteraction typing, Origin.Room room) {
+    private List<CompletionItem> findCandidates(CommandAutoCompleteInteraction typing, InputOrigin.Room room) {
         var typed = typing.getFocusedOption();
         var cluster = Optional.ofNullable(typing.getOption("cluster")).map(OptionMapping::getAsString);
-        return tree.field(typing.getFullCommandName(), typed.getName())
-                .map(field -> completion.fitting(
+        return tree.findField(typing.getFullCommandName(), typed.getName())
+                .map(field -> completion.suggest(
                         field.kind(),
                         DiscordLocation.CHAT + ":" + room.channel(),
                         cluster,

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Converts Discord's form of a text back to plain text: unwraps mentions, and turns suppressed links into URLs.
-final class IncomingText {
+final class DiscordText {
     /// `<@1>`, `<@!1>`, `<@&1>`, `<#1>`.
     private static final Pattern MENTION = Pattern.compile("<(@[!&]?|#)([0-9]{1,20})>");
 
@@ -14,10 +14,10 @@ final class IncomingText {
 
     private static final Pattern LINK = Pattern.compile("<(https?://[^<>\\s]+)>");
 
-    private IncomingText() {}
+    private DiscordText() {}
 
     /// Returns the plain text without mentions of the bot, whose user id is `self`.
-    static String typed(String content, String self) {
+    static String toPlainText(String content, String self) {
         var text = content.replace("<@" + self + ">", " ").replace("<@!" + self + ">", " ");
         text = MENTION.matcher(text).replaceAll(found -> (found.group(1).startsWith("#") ? "#" : "@") + found.group(2));
         text = NAMED.matcher(text)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class IncomingTextTest {
+final class DiscordTextTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '~',
@@ -27,6 +27,6 @@ final class IncomingTextTest {
                 "<@x>~<@x>",
             })
     void a_text_of_discord_is_what_was_typed(String content, String typed) {
-        assertThat(IncomingText.typed(content, "900000000000000001")).isEqualTo(typed);
+        assertThat(DiscordText.toPlainText(content, "900000000000000001")).isEqualTo(typed);
     }
 }

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 
 /// Tests failures of the connection from Discord to the bot.
 @Tag("slow")
-final class GatewayTest {
+final class DiscordGatewayTest {
     private static final String ROOM = "1100000000000000001";
     private static final Duration WITHOUT_A_SESSION = Duration.ofSeconds(4);
 
     private FakeDiscord discord;
     private Listener listener;
-    private Gateway gateway;
+    private DiscordGateway gateway;
     private Person alice;
 
     @BeforeEach
@@ -66,7 +66,7 @@ final class GatewayTest {
         assertThat(listener.texts()).containsExactlyInAnyOrder("health", "members", "status");
         assertThat(discord.identifies()).isEqualTo(1);
         assertThat(discord.violations()).isEmpty();
-        assertThat(gateway.reach()).isInstanceOf(ConnectionState.Ready.class);
+        assertThat(gateway.connectionState()).isInstanceOf(ConnectionState.Ready.class);
     }
 
     @Test
@@ -78,7 +78,7 @@ final class GatewayTest {
         start();
         discord.invalidateSessions(false);
         Await.until("another session", () -> discord.identifies() == 2 && discord.connections() == 1);
-        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("readiness", () -> gateway.connectionState() instanceof ConnectionState.Ready);
         alice.mentions(ROOM, "health");
 
         awaitConnected(1);
@@ -90,9 +90,9 @@ final class GatewayTest {
         discord.faults().outage(true);
         gateway.start();
         Await.until("a try", () -> discord.calls() > 0);
-        assertThat(gateway.reach()).isInstanceOf(ConnectionState.Connecting.class);
+        assertThat(gateway.connectionState()).isInstanceOf(ConnectionState.Connecting.class);
         discord.faults().outage(false);
-        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("readiness", () -> gateway.connectionState() instanceof ConnectionState.Ready);
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -103,15 +103,15 @@ final class GatewayTest {
     @Test
     void a_login_that_failed_does_not_end_the_session_that_came_of_the_next() {
         gateway = listener.gateway(discord, new SettableClock(new WallClock().now()));
-        var begun = gateway.reach();
+        var begun = gateway.connectionState();
         discord.faults().outage(true);
         gateway.start();
-        Await.until("a login that failed", () -> !gateway.reach().equals(begun));
+        Await.until("a login that failed", () -> !gateway.connectionState().equals(begun));
         discord.faults().outage(false);
         Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
         discord.faults().revokeToken(true);
         discord.cutSockets();
-        Await.until("the refusal", () -> gateway.reach() instanceof ConnectionState.Refused);
+        Await.until("the refusal", () -> gateway.connectionState() instanceof ConnectionState.Refused);
 
         assertThat(discord.identifies()).isEqualTo(1);
     }
@@ -121,9 +121,9 @@ final class GatewayTest {
         start();
         discord.faults().outage(true);
         discord.cutSockets();
-        Await.until("the loss", () -> gateway.reach() instanceof ConnectionState.Connecting);
+        Await.until("the loss", () -> gateway.connectionState() instanceof ConnectionState.Connecting);
         discord.faults().outage(false);
-        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("readiness", () -> gateway.connectionState() instanceof ConnectionState.Ready);
         assertThat(discord.identifies()).isEqualTo(1);
         assertThat(discord.resumes()).isEqualTo(1);
     }
@@ -132,10 +132,10 @@ final class GatewayTest {
     void a_token_that_is_not_good_is_said_once_with_what_to_do_and_not_tried_again() {
         gateway = listener.gateway(discord, new WallClock(), new DiscordToken("another.token.altogether"));
         gateway.start();
-        Await.until("the refusal", () -> gateway.reach() instanceof ConnectionState.Refused);
+        Await.until("the refusal", () -> gateway.connectionState() instanceof ConnectionState.Refused);
         var calls = discord.calls();
 
-        assertThat(gateway.reach().text()).contains("token-file").contains("developer portal");
+        assertThat(gateway.connectionState().text()).contains("token-file").contains("developer portal");
         gateway.close();
         assertThat(discord.calls()).isEqualTo(calls).isLessThanOrEqualTo(2);
         assertThat(discord.identifies()).isZero();
@@ -146,8 +146,8 @@ final class GatewayTest {
         start();
         discord.faults().revokeToken(true);
         discord.cutSockets();
-        Await.until("the refusal", () -> gateway.reach() instanceof ConnectionState.Refused);
-        assertThat(gateway.reach().text()).contains("token-file");
+        Await.until("the refusal", () -> gateway.connectionState() instanceof ConnectionState.Refused);
+        assertThat(gateway.connectionState().text()).contains("token-file");
     }
 
     @Test
@@ -178,7 +178,7 @@ final class GatewayTest {
 
     private void start() {
         gateway.start();
-        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("readiness", () -> gateway.connectionState() instanceof ConnectionState.Ready);
     }
 
     private void awaitConnected(int count) {

@@ -17,7 +17,7 @@ import net.dv8tion.jda.api.interactions.commands.build.SubcommandData;
 import org.junit.jupiter.api.Test;
 
 /// The grammar within the limits that Discord has for commands; JDA throws on what is beyond them.
-final class CommandTreeTest {
+final class SlashCommandTreeTest {
     private record Named(String name, Phrase phrase, String summary) implements Runbook {
         @Override
         public Planned plan(Ask ask, ClusterState seen) {
@@ -27,8 +27,8 @@ final class CommandTreeTest {
 
     @Test
     void each_command_is_a_subcommand_of_one_word_with_its_options() {
-        var tree = new CommandTree(Listener.grammar().forms());
-        var data = tree.inGuild().getFirst();
+        var tree = new SlashCommandTree(Listener.grammar().forms());
+        var data = tree.guildCommands().getFirst();
         assertThat(data.getName()).isEqualTo("quorate");
         assertThat(data.getSubcommands())
                 .extracting(SubcommandData::getName)
@@ -44,38 +44,39 @@ final class CommandTreeTest {
 
     @Test
     void new_commands_stand_alone_and_move_no_other() {
-        var tree = new CommandTree(grammar(60, "replace", "add", "move").forms());
+        var tree = new SlashCommandTree(grammar(60, "replace", "add", "move").forms());
 
-        assertThat(tree.inGuild().getFirst().toData().toString())
-                .isEqualTo(new CommandTree(grammar(0).forms())
-                        .inGuild()
+        assertThat(tree.guildCommands().getFirst().toData().toString())
+                .isEqualTo(new SlashCommandTree(grammar(0).forms())
+                        .guildCommands()
                         .getFirst()
                         .toData()
                         .toString());
-        assertThat(tree.inGuild())
+        assertThat(tree.guildCommands())
                 .filteredOn(command -> command.getName().contains("-thing-"))
                 .hasSize(60);
         assertThat(tree.find("quorate-add-thing-13")).map(CommandForm::head).contains("add thing 13");
-        assertThat(tree.field("quorate-add-thing-13", "member")).isPresent();
+        assertThat(tree.findField("quorate-add-thing-13", "member")).isPresent();
     }
 
     @Test
     void too_many_commands_are_refused() {
-        assertThatThrownBy(() -> new CommandTree(grammar(100, "replace").forms()).inGuild())
+        assertThatThrownBy(() -> new SlashCommandTree(grammar(100, "replace").forms()).guildCommands())
                 .hasMessageContaining("100 slash commands");
     }
 
     @Test
     void a_long_name_is_refused_and_not_cut() {
-        assertThatThrownBy(() -> new CommandTree(grammar(1, "x".repeat(17)).forms()).inGuild())
+        assertThatThrownBy(() -> new SlashCommandTree(grammar(1, "x".repeat(17)).forms()).guildCommands())
                 .hasMessageContaining("32");
     }
 
     @Test
     void a_wordysummary_is_cut_to_what_discord_shows() {
         var wordy = new Named("x", Phrase.of("replace member X:MEMBER"), "very ".repeat(40) + "long");
-        var data =
-                new CommandTree(new Grammar(List.of(wordy)).forms()).inGuild().getFirst();
+        var data = new SlashCommandTree(new Grammar(List.of(wordy)).forms())
+                .guildCommands()
+                .getFirst();
         assertThat(data.getSubcommands().getFirst().getDescription())
                 .hasSizeLessThanOrEqualTo(100)
                 .endsWith("[cut]");

@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps the inbound connection from Discord alive. A running JDA resumes and reconnects; one that has ended is
 /// rebuilt. Gives up only on errors that waiting cannot fix.
-public final class Gateway implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+public final class DiscordGateway implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DiscordGateway.class);
     private static final Duration TO_CONNECT = Duration.ofSeconds(10);
     private static final Duration TO_CLOSE = Duration.ofSeconds(3);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
@@ -59,8 +59,8 @@ public final class Gateway implements AutoCloseable {
 
     private final Address address;
     private final CircuitBreaker breaker;
-    private final Sessions sessions;
-    private final EventListener reception;
+    private final LimitedSessionController sessions;
+    private final EventListener router;
     private final Clock clock;
     private final Reconnector reconnector;
 
@@ -68,22 +68,22 @@ public final class Gateway implements AutoCloseable {
     /// report its end when the next is already running.
     private BlockingQueue<Integer> end = new ArrayBlockingQueue<>(1);
 
-    Gateway(Address address, DiscordRest rest, CircuitBreaker breaker, EventListener reception, Clock clock) {
+    DiscordGateway(Address address, DiscordRest rest, CircuitBreaker breaker, EventListener router, Clock clock) {
         this.address = address;
         this.breaker = breaker;
-        this.reception = reception;
+        this.router = router;
         this.clock = clock;
-        sessions =
-                new Sessions(address.gateway(), new IdentifyBudget(() -> SessionStartLimit.fetch(rest), clock), clock);
+        sessions = new LimitedSessionController(
+                address.gateway(), new SessionStartLimiter(() -> SessionStartLimit.fetch(rest), clock), clock);
         reconnector = new Reconnector("Discord", clock);
     }
 
     /// Returns immediately, since Discord may be unreachable.
     public void start() {
-        reconnector.start("discord-gateway", this::keepUp);
+        reconnector.start("discord-gateway", this::reconnectLoop);
     }
 
-    public ConnectionState reach() {
+    public ConnectionState connectionState() {
         return reconnector.state();
     }
 
@@ -93,7 +93,7 @@ public final class Gateway implements AutoCloseable {
         reconnector.stop(TO_CLOSE.plusSeconds(1));
     }
 
-    private static void end(JDA jda) {
+    private static void shutDown(JDA jda) {
         jda.shutdown();
         try {
             if (!jda.awaitShutdown(TO_CLOSE.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -105,17 +105,17 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private void keepUp() throws InterruptedException {
+    private void reconnectLoop() throws InterruptedException {
         var tries = 0;
         while (!reconnector.isStopped()) {
             reconnector.backOff(tries);
             var since = clock.elapsed();
-            var session = reconnector.retryUntilAnswered(this::begun);
+            var session = reconnector.retryUntilAnswered(this::logIn);
             if (session.isEmpty()) {
                 return;
             }
             var code = awaitEnd(session.get());
-            var advice = GatewayAdvice.about(code);
+            var advice = GatewayAdvice.forCloseCode(code);
             if (advice.isPresent()) {
                 reconnector.report(new ConnectionState.Refused(advice.get()));
                 LOG.error("Discord: {}", advice.get());
@@ -135,15 +135,15 @@ public final class Gateway implements AutoCloseable {
             }
             return end.take();
         } catch (InterruptedException e) {
-            end(session);
+            shutDown(session);
             throw e;
         }
     }
 
-    private Result<JDA> begun() {
+    private Result<JDA> logIn() {
         end = new ArrayBlockingQueue<>(1);
         try {
-            return new Result.Done<>(builder(end).build());
+            return new Result.Done<>(jdaBuilder(end).build());
         } catch (InvalidTokenException _) {
             return new Result.Refused<>("invalid token", GatewayAdvice.BAD_TOKEN, Result.Scope.ACCOUNT);
         } catch (RuntimeException e) {
@@ -152,7 +152,7 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private JDABuilder builder(BlockingQueue<Integer> end) {
+    private JDABuilder jdaBuilder(BlockingQueue<Integer> end) {
         MessageRequest.setDefaultMentions(EnumSet.noneOf(Message.MentionType.class));
         Message.suppressContentIntentWarning();
         return JDABuilder.createLight(
@@ -162,18 +162,19 @@ public final class Gateway implements AutoCloseable {
                 .setHttpClientBuilder(
                         DiscordHttp.clientBuilder(address.network()).addInterceptor(breaker))
                 .setSessionController(sessions)
-                .setWebsocketFactory(sockets())
+                .setWebsocketFactory(socketFactory())
                 .enableCache(CacheFlag.ROLE_TAGS)
                 .setRawEventsEnabled(true)
                 .setCompression(Compression.NONE)
                 .setRequestTimeoutRetry(false)
                 .setMaxReconnectDelay((int) LONGEST_RETRY.toSeconds())
                 .setEnableShutdownHook(false)
-                .addEventListeners((EventListener) event -> happened(event, end), (EventListener) this::handOver);
+                .addEventListeners(
+                        (EventListener) event -> trackConnection(event, end), (EventListener) this::dispatchAsync);
     }
 
     /// JDA takes one factory for all of its sockets, so a resumed session goes the way of the first.
-    private WebSocketFactory sockets() {
+    private WebSocketFactory socketFactory() {
         var sockets = new WebSocketFactory()
                 .setConnectionTimeout((int) TO_CONNECT.toMillis())
                 .setSSLContext(address.network().sslContext());
@@ -185,19 +186,19 @@ public final class Gateway implements AutoCloseable {
     }
 
     /// Gives each event its own thread, because the reception may wait for the store or for Discord.
-    private void handOver(GenericEvent event) {
+    private void dispatchAsync(GenericEvent event) {
         Thread.ofVirtual()
                 .name("discord-event")
                 .uncaughtExceptionHandler((_, fault) -> LOG.error("Discord: an event was not handled", fault))
-                .start(() -> reception.onEvent(event));
+                .start(() -> router.onEvent(event));
     }
 
     /// Runs on JDA's own threads, so it sees losses and resumes in their order. An event pool would mix them up.
-    private void happened(GenericEvent event, BlockingQueue<Integer> end) {
+    private void trackConnection(GenericEvent event, BlockingQueue<Integer> end) {
         switch (event) {
-            case ReadyEvent _ -> connected("connected to the gateway");
-            case SessionRecreateEvent _ -> connected("connected to the gateway, with a new session");
-            case SessionResumeEvent _ -> connected("connected to the gateway, where it was left");
+            case ReadyEvent _ -> markReady("connected to the gateway");
+            case SessionRecreateEvent _ -> markReady("connected to the gateway, with a new session");
+            case SessionResumeEvent _ -> markReady("connected to the gateway, where it was left");
             case SessionDisconnectEvent _ -> {
                 reconnector.report(new ConnectionState.Connecting("the connection was lost"));
                 LOG.info("Discord: the connection was lost; connecting again");
@@ -209,7 +210,7 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private void connected(String text) {
+    private void markReady(String text) {
         reconnector.report(new ConnectionState.Ready(text));
         LOG.info("Discord: {}", text);
     }

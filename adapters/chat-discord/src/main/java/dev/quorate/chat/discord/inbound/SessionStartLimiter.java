@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /// Limits new gateway sessions to five at once, then one every twelve minutes. Discord revokes the token after a
 /// thousand a day. A bot in a loop stays far below that, and one that was disconnected five times still reconnects.
-final class IdentifyBudget {
-    private static final Logger LOG = LoggerFactory.getLogger(IdentifyBudget.class);
+final class SessionStartLimiter {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionStartLimiter.class);
     private static final int AT_ONCE = 5;
     private static final Duration EACH = Duration.ofMinutes(12);
 
@@ -25,15 +25,15 @@ final class IdentifyBudget {
     private final RateLimiter spacing = new RateLimiter(APART, 1);
 
     /// `discords` returns how many session starts Discord still allows, or empty if Discord does not report it.
-    IdentifyBudget(Supplier<Optional<SessionStartLimit>> discords, Clock clock) {
+    SessionStartLimiter(Supplier<Optional<SessionStartLimit>> discords, Clock clock) {
         this.discords = discords;
         this.clock = clock.monotonic();
     }
 
     /// Waits until a session may begin, and counts it.
-    void spend() throws InterruptedException {
+    void awaitTurn() throws InterruptedException {
         while (true) {
-            var pause = due();
+            var pause = takeOrDelay();
             if (pause.isZero()) {
                 return;
             }
@@ -48,11 +48,11 @@ final class IdentifyBudget {
     }
 
     /// Refunds a session start that did not happen because the connection failed first.
-    void giveBack() {
+    void refund() {
         starts.refund();
     }
 
-    private Duration due() {
+    private Duration takeOrDelay() {
         var left = discords.get().filter(limit -> limit.remaining() <= 0).map(SessionStartLimit::resetAfter);
         if (left.isPresent()) {
             return longer(left.get(), Duration.ofSeconds(1));

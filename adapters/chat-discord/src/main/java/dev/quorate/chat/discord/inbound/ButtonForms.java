@@ -5,16 +5,16 @@ import java.util.Optional;
 import net.dv8tion.jda.api.modals.Modal;
 
 /// Supplies what a button opens. The methods return immediately; empty for a plan that we never posted.
-public interface Forms {
+public interface ButtonForms {
     /// Returns the form that asks for what an approval of this plan must state.
-    Optional<Modal> approval(String digest);
+    Optional<Modal> approvalForm(String digest);
 
     /// Returns the form that asks for the reason of a denial.
-    Optional<Modal> denial(String digest);
+    Optional<Modal> denialForm(String digest);
 
     /// Returns the form that confirms aborting the run.
-    Optional<Modal> abort(String digest);
+    Optional<Modal> abortForm(String digest);
 
     /// Posts the whole plan for everybody in the thread.
-    void show(String digest, DiscordLocation location);
+    void showPlan(String digest, DiscordLocation location);
 }

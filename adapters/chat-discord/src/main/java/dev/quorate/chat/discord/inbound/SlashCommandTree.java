@@ -27,7 +27,7 @@ import net.dv8tion.jda.api.utils.data.DataObject;
 ///
 /// An app may have a global command beside a guild's command of the same name, and Discord lists the subcommands of
 /// both. So a global `/quorate` holds the released names that the guild's has no room for.
-final class CommandTree {
+final class SlashCommandTree {
     static final String ROOT = "quorate";
 
     private static final String MORE = "more";
@@ -95,7 +95,7 @@ final class CommandTree {
 
     private final Map<String, CommandForm> byName = new LinkedHashMap<>();
 
-    CommandTree(List<CommandForm> offers) {
+    SlashCommandTree(List<CommandForm> offers) {
         for (var commandForm : offers) {
             if (byName.put(commandForm.head().replace(' ', '-'), commandForm) != null) {
                 throw new IllegalArgumentException("two commands begin with `" + commandForm.head() + "`");
@@ -109,7 +109,7 @@ final class CommandTree {
         return Optional.ofNullable(byName.get(fullName.substring(start)));
     }
 
-    Optional<FormField> field(String fullName, String option) {
+    Optional<FormField> findField(String fullName, String option) {
         return find(fullName)
                 .flatMap(commandForm -> commandForm.fields().stream()
                         .filter(field -> field.name().equals(option))
@@ -118,17 +118,18 @@ final class CommandTree {
 
     /// Returns the commands to register in a guild, `/quorate` first. Throws if one does not fit. JDA checks the names
     /// and the size of each level.
-    List<SlashCommandData> inGuild() {
+    List<SlashCommandData> guildCommands() {
         var commands = new ArrayList<SlashCommandData>();
-        commands.add(root().addSubcommands(subcommands(ON_TOP::contains))
+        commands.add(rootCommand()
+                .addSubcommands(subcommands(ON_TOP::contains))
                 .addSubcommandGroups(new SubcommandGroupData(MORE, "More plans and questions")
                         .addSubcommands(subcommands(UNDER_MORE::contains))));
         subcommands(name -> !ON_TOP.contains(name) && !UNDER_MORE.contains(name))
                 .forEach(own -> commands.add(Commands.slash(PREFIX + own.getName(), own.getDescription())
                         .addOptions(own.getOptions())));
         requireAtMost(MOST_COMMANDS, commands.size(), "slash commands");
-        commands.forEach(command ->
-                requireAtMost(MOST_CHARACTERS, characters(command.toData()), "characters in /" + command.getName()));
+        commands.forEach(command -> requireAtMost(
+                MOST_CHARACTERS, countCharacters(command.toData()), "characters in /" + command.getName()));
         return commands;
     }
 
@@ -138,48 +139,49 @@ final class CommandTree {
         }
     }
 
-    private static int characters(DataObject part) {
+    private static int countCharacters(DataObject part) {
         return part.getString("name").length()
                 + part.getString("description").length()
                 + part.optArray("options").stream()
                         .flatMap(options -> options.stream(DataArray::getObject))
-                        .mapToInt(CommandTree::characters)
+                        .mapToInt(SlashCommandTree::countCharacters)
                         .sum();
     }
 
     /// Returns the command to register for the app. All that it has is also under `more`.
-    SlashCommandData global() {
-        return root().setContexts(InteractionContextType.GUILD).addSubcommands(subcommands(GLOBAL::contains));
+    SlashCommandData globalCommand() {
+        return rootCommand().setContexts(InteractionContextType.GUILD).addSubcommands(subcommands(GLOBAL::contains));
     }
 
-    private static SlashCommandData root() {
+    private static SlashCommandData rootCommand() {
         return Commands.slash(ROOT, "Ask about your etcd clusters, or for a change");
     }
 
     private List<SubcommandData> subcommands(Predicate<String> names) {
         return byName.entrySet().stream()
                 .filter(named -> names.test(named.getKey()))
-                .map(named -> subcommand(named.getKey(), named.getValue()))
+                .map(named -> toSubcommand(named.getKey(), named.getValue()))
                 .toList();
     }
 
-    private static SubcommandData subcommand(String name, CommandForm commandForm) {
+    private static SubcommandData toSubcommand(String name, CommandForm commandForm) {
         return new SubcommandData(name, TextEscaper.truncate(commandForm.summary(), LONGEST_TEXT))
-                .addOptions(
-                        commandForm.fields().stream().map(CommandTree::option).toList());
+                .addOptions(commandForm.fields().stream()
+                        .map(SlashCommandTree::toOption)
+                        .toList());
     }
 
-    private static OptionData option(FormField field) {
+    private static OptionData toOption(FormField field) {
         return new OptionData(
                         OptionType.STRING,
                         field.name(),
                         TextEscaper.truncate(field.about(), LONGEST_TEXT),
                         field.required(),
-                        isCompleted(field.kind()))
+                        hasAutocomplete(field.kind()))
                 .setMaxLength(LONGEST_VALUE);
     }
 
-    private static boolean isCompleted(Phrase.Kind kind) {
+    private static boolean hasAutocomplete(Phrase.Kind kind) {
         return switch (kind) {
             case NAME, REASON -> false;
             case MEMBER, MEMBERS, SNAPSHOT, ADDRESS, CLUSTER, PLAN, RUN, COMMAND, VERSION, TIME -> true;

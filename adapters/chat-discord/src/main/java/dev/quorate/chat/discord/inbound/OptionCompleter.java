@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /// Suggests values for an option that is being typed, the likeliest first. Answers from memory, because Discord and
 /// the user are waiting.
-public interface Completion {
+public interface OptionCompleter {
     /// - `room`: the room as a Place names it
     /// - `cluster`: the value of the command's cluster option
-    List<CompletionItem> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed);
+    List<CompletionItem> suggest(Phrase.Kind kind, String room, Optional<String> cluster, String typed);
 }

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /// Sends the one answer that each interaction gets within three seconds. Only its user sees the answer, which is only
 /// about that click or command. Everything else goes through the outbox.
-final class Acknowledger {
-    private static final Logger LOG = LoggerFactory.getLogger(Acknowledger.class);
+final class InteractionAcknowledger {
+    private static final Logger LOG = LoggerFactory.getLogger(InteractionAcknowledger.class);
 
     private static final int MOST = 10_000;
 
@@ -32,39 +32,39 @@ final class Acknowledger {
     private final Cache<String, Boolean> answered =
             Caffeine.newBuilder().maximumSize(MOST).build();
 
-    Acknowledger(InteractionTokens tokens) {
+    InteractionAcknowledger(InteractionTokens tokens) {
         this.tokens = tokens;
     }
 
     /// Notes that an interaction is about to be handled and will be answered shortly.
-    void expect(DiscordLocation location) {
+    void markPending(DiscordLocation location) {
         tokens.markPending(location);
     }
 
     /// Acknowledges the interaction without showing anything.
-    <I extends Interaction & IMessageEditCallback> void taken(I interaction, DiscordLocation location) {
+    <I extends Interaction & IMessageEditCallback> void acknowledge(I interaction, DiscordLocation location) {
         send(interaction, interaction.deferEdit(), Optional.of(location));
     }
 
     /// Acknowledges the interaction with a private reply.
-    <I extends Interaction & IReplyCallback> void taken(I interaction, DiscordLocation location, String words) {
-        send(interaction, whispered(interaction, words), Optional.of(location));
+    <I extends Interaction & IReplyCallback> void acknowledge(I interaction, DiscordLocation location, String words) {
+        send(interaction, ephemeralReply(interaction, words), Optional.of(location));
     }
 
     /// Replies privately that nothing was done.
-    void refused(IReplyCallback interaction, String words) {
-        send(interaction, whispered(interaction, words), Optional.empty());
+    void refuse(IReplyCallback interaction, String words) {
+        send(interaction, ephemeralReply(interaction, words), Optional.empty());
     }
 
-    void open(IModalCallback interaction, Modal modal) {
+    void openModal(IModalCallback interaction, Modal modal) {
         send(interaction, interaction.replyModal(modal), Optional.empty());
     }
 
-    void choices(IAutoCompleteCallback interaction, List<Command.Choice> choices) {
+    void suggest(IAutoCompleteCallback interaction, List<Command.Choice> choices) {
         send(interaction, interaction.replyChoices(choices), Optional.empty());
     }
 
-    private static RestAction<?> whispered(IReplyCallback interaction, String words) {
+    private static RestAction<?> ephemeralReply(IReplyCallback interaction, String words) {
         return interaction
                 .reply(words)
                 .setEphemeral(true)
@@ -72,7 +72,7 @@ final class Acknowledger {
                 .setAllowedMentions(EnumSet.noneOf(Message.MentionType.class));
     }
 
-    private void keep(Interaction interaction, DiscordLocation location) {
+    private void rememberToken(Interaction interaction, DiscordLocation location) {
         tokens.remember(location, interaction.getJDA().getSelfUser().getApplicationId(), interaction.getToken());
     }
 
@@ -87,18 +87,18 @@ final class Acknowledger {
         }
         answer.queue(
                 _ -> {
-                    expected.ifPresent(location -> keep(interaction, location));
+                    expected.ifPresent(location -> rememberToken(interaction, location));
                     expected.ifPresent(tokens::clearPending);
                 },
                 why -> {
                     answered.invalidate(interaction.getId());
-                    lost(why);
+                    logFailure(why);
                     expected.ifPresent(tokens::clearPending);
                 });
     }
 
     /// Logs a failed answer. An earlier bot may already have answered, or we did without learning of it.
-    private static void lost(Throwable why) {
+    private static void logFailure(Throwable why) {
         if (why instanceof ErrorResponseException no
                 && no.getErrorResponse() == ErrorResponse.INTERACTION_ALREADY_ACKNOWLEDGED) {
             LOG.debug("An interaction was answered before");

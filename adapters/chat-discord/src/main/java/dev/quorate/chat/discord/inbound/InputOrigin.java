@@ -11,34 +11,34 @@ import net.dv8tion.jda.api.interactions.Interaction;
 import net.dv8tion.jda.api.interactions.InteractionContextType;
 
 /// Where a message or interaction came from, which decides how it is handled.
-sealed interface Origin {
+sealed interface InputOrigin {
     /// A channel of a guild that the bot serves.
     ///
     /// - `channel`: never a thread
     /// - `within`: the thread in that channel, or else the channel itself
-    record Room(String channel, String within) implements Origin {
+    record Room(String channel, String within) implements InputOrigin {
         boolean isThread() {
             return !channel.equals(within);
         }
 
         /// Returns where to answer an interaction that has no message.
-        DiscordLocation commanded(String interaction, String user) {
+        DiscordLocation commandLocation(String interaction, String user) {
             return isThread()
                     ? DiscordLocation.inThread(channel, within, user)
                     : DiscordLocation.ofCommand(channel, interaction, user);
         }
 
         /// Returns the thread that contains the message, or else the message's own thread, which has its id.
-        DiscordLocation below(String message, String user) {
+        DiscordLocation threadLocation(String message, String user) {
             return DiscordLocation.inThread(channel, isThread() ? within : message, user);
         }
     }
 
     /// The conversation of the bot and one person.
-    record Direct(String channel) implements Origin {}
+    record Direct(String channel) implements InputOrigin {}
 
     /// A guild that the bot does not serve, or a place where a user runs a personal installation of the app.
-    record Elsewhere() implements Origin {}
+    record Elsewhere() implements InputOrigin {}
 
     /// Returns where to answer a message; empty where the bot does not answer.
     default Optional<DiscordLocation> locate(String message, String user) {
@@ -53,7 +53,7 @@ sealed interface Origin {
 
     /// In a guild, requires that the guild itself installed the app. An app that a user installed personally acts with
     /// that user's rights wherever they are.
-    static Origin of(Interaction interaction, Set<String> guilds) {
+    static InputOrigin of(Interaction interaction, Set<String> guilds) {
         var guild = interaction.getGuild();
         var channel = interaction.getChannel();
         if (channel == null) {
@@ -69,18 +69,18 @@ sealed interface Origin {
                         && guilds.contains(guild.getId())
                         && owners.isGuildIntegration()
                         && guild.getId().equals(owners.getAuthorizingGuildId())
-                ? room(channel)
+                ? toRoom(channel)
                 : new Elsewhere();
     }
 
-    static Origin of(Message message, Set<String> guilds) {
+    static InputOrigin of(Message message, Set<String> guilds) {
         if (message.isFromGuild()) {
-            return guilds.contains(message.getGuild().getId()) ? room(message.getChannel()) : new Elsewhere();
+            return guilds.contains(message.getGuild().getId()) ? toRoom(message.getChannel()) : new Elsewhere();
         }
         return message.getChannelType() == ChannelType.PRIVATE ? new Direct(message.getChannelId()) : new Elsewhere();
     }
 
-    private static Origin room(Channel channel) {
+    private static InputOrigin toRoom(Channel channel) {
         return channel instanceof ThreadChannel thread
                 ? new Room(thread.getParentChannel().getId(), thread.getId())
                 : new Room(channel.getId(), channel.getId());
