@@ -1,8 +1,8 @@
 package dev.quorate.deploy.chats;
 
-import dev.quorate.chat.mattermost.Directory;
 import dev.quorate.chat.mattermost.MattermostChat;
-import dev.quorate.chat.mattermost.Settings;
+import dev.quorate.chat.mattermost.MattermostDirectory;
+import dev.quorate.chat.mattermost.MattermostSettings;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
 import dev.quorate.core.engine.Engine;
@@ -64,17 +64,17 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
     }
 
     private List<SetupCheckResult> channels(List<String> rooms, Network network) throws IOException {
-        try (var directory = new Directory(settings(network))) {
+        try (var directory = new MattermostDirectory(settings(network))) {
             return rooms.stream()
                     .map(room -> directory
-                            .examine(room)
+                            .checkBotAccess(room)
                             .map(no -> new SetupCheckResult(Grade.BAD, room + ": " + no.why(), no.instead()))
                             .orElse(new SetupCheckResult(Grade.GOOD, "the bot is in channel " + room, "")))
                     .toList();
         }
     }
 
-    private Settings settings(Network network) throws IOException {
-        return token.as(secret -> new Settings(url, socketUrl, secret, network));
+    private MattermostSettings settings(Network network) throws IOException {
+        return token.as(secret -> new MattermostSettings(url, socketUrl, secret, network));
     }
 }

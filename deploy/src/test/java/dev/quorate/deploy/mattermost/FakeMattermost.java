@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.quorate.chat.mattermost.Settings;
+import dev.quorate.chat.mattermost.MattermostSettings;
 import dev.quorate.contract.FlushingServer;
 import dev.quorate.core.network.Network;
 import java.io.IOException;
@@ -64,8 +64,8 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
         return name + "x".repeat(26 - name.length());
     }
 
-    public Settings settings(String token) {
-        return new Settings(
+    public MattermostSettings settings(String token) {
+        return new MattermostSettings(
                 "http://127.0.0.1:" + http.getAddress().getPort() + "/",
                 Optional.of("ws://127.0.0.1:" + getPort()),
                 token,

@@ -2,8 +2,8 @@ package dev.quorate.deploy.mattermost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.mattermost.Directory;
 import dev.quorate.chat.mattermost.MattermostChat;
+import dev.quorate.chat.mattermost.MattermostDirectory;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.port.People;
@@ -137,14 +137,14 @@ class MattermostTest {
     @Test
     void check_finds_a_wrong_token_and_a_shared_or_archived_channel() {
         var ops = FakeMattermost.id("ops");
-        try (var wrong = new Directory(server.settings("wrong"));
-                var right = new Directory(server.settings(FakeMattermost.TOKEN))) {
-            assertThat(wrong.examine(ops).orElseThrow().instead()).contains("token");
-            assertThat(right.examine(ops)).isEmpty();
+        try (var wrong = new MattermostDirectory(server.settings("wrong"));
+                var right = new MattermostDirectory(server.settings(FakeMattermost.TOKEN))) {
+            assertThat(wrong.checkBotAccess(ops).orElseThrow().instead()).contains("token");
+            assertThat(right.checkBotAccess(ops)).isEmpty();
             server.channel.put("shared", true);
-            assertThat(right.examine(ops).orElseThrow().why()).contains("shared");
+            assertThat(right.checkBotAccess(ops).orElseThrow().why()).contains("shared");
             server.channel.put("delete_at", 17);
-            assertThat(right.examine(ops).orElseThrow().why()).contains("archived");
+            assertThat(right.checkBotAccess(ops).orElseThrow().why()).contains("archived");
         }
     }
 

@@ -11,20 +11,20 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// The Mattermost adapter: sends the outbox entries for Mattermost and receives its messages.
-public final class MattermostChat extends RemoteChat<Message> {
-    private final Rest rest;
-    private final Directory directory;
+public final class MattermostChat extends RemoteChat<MattermostMessage> {
+    private final MattermostRest rest;
+    private final MattermostDirectory directory;
     private final Reconnector reconnector;
 
-    public MattermostChat(Settings settings, Dependencies bot) {
-        var rest = new Rest(settings);
+    public MattermostChat(MattermostSettings settings, Dependencies bot) {
+        var rest = new MattermostRest(settings);
         super(
                 new MattermostClient(rest, settings.url()),
-                new MarkdownRendering(bot.page()),
+                new MattermostRenderer(bot.page()),
                 new MattermostDialect(),
                 bot);
         this.rest = rest;
-        directory = new Directory(rest);
+        directory = new MattermostDirectory(rest);
         reconnector = new Reconnector("Mattermost", clock);
         reconnector.report(new ConnectionState.Connecting("not connected yet"));
     }
@@ -38,18 +38,19 @@ public final class MattermostChat extends RemoteChat<Message> {
     public synchronized void start(MessageHandler handler) {
         reconnector.start(
                 "mattermost-events",
-                new Events(rest, new Posts(interactionHandler(handler)::handleBlocking, index), reconnector));
+                new WebSocketLoop(
+                        rest, new PostHandler(interactionHandler(handler)::handleBlocking, index), reconnector));
         deliveryLoop.start();
     }
 
     @Override
     public Optional<Refusal> refusalFor(People.Account account, Place place) {
-        return directory.account(account.id(), place.channel());
+        return directory.checkAccount(account.id(), place.channel());
     }
 
     @Override
     public Optional<Refusal> refusalFor(Place place) {
-        return directory.channel(place.channel());
+        return directory.checkChannel(place.channel());
     }
 
     @Override

@@ -12,40 +12,42 @@ import java.util.List;
 import java.util.Optional;
 
 /// Sends posts, edits and files. A post's key is stored in its `props`, which people do not see.
-record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
+record MattermostClient(MattermostRest rest, String url) implements ChatClient<MattermostMessage> {
     private static final int PAGE = 200;
     private static final int PAGES = 25;
 
     @Override
-    public Result<String> post(Post<Message> post) {
+    public Result<String> post(Post<MattermostMessage> post) {
         Result<String> text = new Result.Done<>(post.message().markdown());
         for (var user : post.message().calls()) {
-            text = text.flatMap(soFar -> mention(user).map(name -> soFar + name));
+            text = text.flatMap(soFar -> lookUpMention(user).map(name -> soFar + name));
         }
         return text.flatMap(markdown -> {
-            var body = draft(post.channel(), post.thread(), markdown);
+            var body = newPost(post.channel(), post.thread(), markdown);
             body.withObjectProperty("props").putPOJO("quorate_key", post.key());
             var ack = post.message().ack();
-            ack.ifPresent(command -> body.withObjectProperty("props").put(Reactions.COMMAND, command));
+            ack.ifPresent(command -> body.withObjectProperty("props").put(ReactionHandler.COMMAND, command));
             var posted = rest.send("POST", "posts", body);
             if (ack.isPresent() && posted instanceof Result.Done<JsonNode>(var made)) {
-                Reactions.offer(rest, made);
+                ReactionHandler.addAckReaction(rest, made);
             }
-            return id(posted);
+            return idOf(posted);
         });
     }
 
     /// Returns the mention of a user. Skips an account that is gone, so that the others are still notified.
-    private Result<String> mention(String user) {
+    private Result<String> lookUpMention(String user) {
         var name = rest.get("users/" + user)
                 .map(found -> "\n@" + found.path("username").asText());
         return name instanceof Result.Refused<String> ? new Result.Done<>("") : name;
     }
 
     @Override
-    public Result<String> update(String channel, String id, Message message) {
-        var edited = id(rest.send(
-                "PUT", "posts/" + id + "/patch", Rest.JSON.createObjectNode().put("message", message.markdown())));
+    public Result<String> update(String channel, String id, MattermostMessage message) {
+        var edited = idOf(rest.send(
+                "PUT",
+                "posts/" + id + "/patch",
+                MattermostRest.JSON.createObjectNode().put("message", message.markdown())));
         // The server answers an edit of a deleted post with a permission error.
         return edited instanceof Result.Refused<String> no && no.reach() == Result.Scope.UNCLEAR
                 ? new Result.Refused<>(no.error(), no.whatToDo(), Result.Scope.MESSAGE)
@@ -54,40 +56,42 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
 
     /// Posts publicly. An ephemeral post needs system administrator rights, which the bot should not have.
     @Override
-    public Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, Message message) {
-        return rest.send("POST", "posts", draft(channel, thread, message.markdown()))
+    public Result<Boolean> postEphemeral(
+            String channel, String user, Optional<String> thread, MattermostMessage message) {
+        return rest.send("POST", "posts", newPost(channel, thread, message.markdown()))
                 .map(_ -> true);
     }
 
     /// All of the message is our own text. So it needs no `unsafe_links`, under which its link could not be clicked.
     @Override
-    public Result<SecretDelivery> sendSecret(String channel, String user, Optional<String> thread, Message message) {
-        return id(rest.get("users/me"))
-                .flatMap(me -> id(rest.send(
+    public Result<SecretDelivery> sendSecret(
+            String channel, String user, Optional<String> thread, MattermostMessage message) {
+        return idOf(rest.get("users/me"))
+                .flatMap(me -> idOf(rest.send(
                         "POST",
                         "channels/direct",
-                        Rest.JSON.createArrayNode().add(me).add(user))))
+                        MattermostRest.JSON.createArrayNode().add(me).add(user))))
                 .flatMap(direct -> rest.send(
                         "POST",
                         "posts",
-                        draft(direct, Optional.empty(), message.markdown()).without("props")))
+                        newPost(direct, Optional.empty(), message.markdown()).without("props")))
                 .map(_ -> SecretDelivery.IN_A_DIRECT_MESSAGE);
     }
 
     @Override
     public Result<String> upload(Upload file, FileBody content) {
         return rest.upload(file.channel(), file.fileName(), content).flatMap(stored -> {
-            var body = draft(file.channel(), file.thread(), file.comment());
+            var body = newPost(file.channel(), file.thread(), file.comment());
             body.putArray("file_ids").add(stored.at("/file_infos/0/id").asText());
             body.withObjectProperty("props").put("quorate_file", file.title());
-            return id(rest.send("POST", "posts", body));
+            return idOf(rest.send("POST", "posts", body));
         });
     }
 
     /// Reads page by page, because the parameter `since` stops at 1,000 posts and does not say which it left out.
     @Override
     public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
-        return id(rest.get("users/me")).flatMap(me -> {
+        return idOf(rest.get("users/me")).flatMap(me -> {
             var ours = new ArrayList<OwnMessage>();
             for (var page = 0; page < PAGES; page++) {
                 var read = rest.get("channels/" + channel + "/posts?per_page=" + PAGE + "&page=" + page);
@@ -102,7 +106,7 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
                 recent.stream()
                         .filter(post -> post.path("user_id").asText().equals(me))
                         .filter(post -> post.path("root_id").asText().equals(thread.orElse("")))
-                        .map(MattermostClient::ours)
+                        .map(MattermostClient::toOwnMessage)
                         .forEach(ours::add);
                 if (recent.size() < PAGE) {
                     break;
@@ -131,7 +135,7 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
         return new Result.Done<>(true);
     }
 
-    private static OwnMessage ours(JsonNode post) {
+    private static OwnMessage toOwnMessage(JsonNode post) {
         var props = post.path("props");
         var key = Optional.ofNullable(props.get("quorate_key"))
                 .map(found -> new MessageKey(
@@ -141,8 +145,8 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
         return new OwnMessage(post.path("id").asText(), key, props.findValuesAsText("quorate_file"));
     }
 
-    private static ObjectNode draft(String channel, Optional<String> thread, String markdown) {
-        var body = Rest.JSON
+    private static ObjectNode newPost(String channel, Optional<String> thread, String markdown) {
+        var body = MattermostRest.JSON
                 .createObjectNode()
                 .put("channel_id", channel)
                 .put("root_id", thread.orElse(""))
@@ -152,7 +156,7 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
         return body;
     }
 
-    private static Result<String> id(Result<JsonNode> result) {
+    private static Result<String> idOf(Result<JsonNode> result) {
         return result.map(json -> json.path("id").asText());
     }
 }

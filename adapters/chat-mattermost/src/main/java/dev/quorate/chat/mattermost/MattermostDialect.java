@@ -12,7 +12,7 @@ final class MattermostDialect implements ChatDialect {
     /// A server that limits calls allows 10 a second by default. Files may have 50 MB on old servers.
     private static final ChatLimits.Rate RATE = new ChatLimits.Rate(Duration.ofMillis(700), 5);
 
-    static Place place(String channel, String user, String post, String root) {
+    static Place toPlace(String channel, String user, String post, String root) {
         return new Place(CHAT + ":" + channel, user + " " + post + " " + (root.isEmpty() ? post : root));
     }
 

@@ -23,33 +23,33 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLHandshakeException;
 
 /// Calls of the REST API, each made once. Redirects are not followed, so the token reaches no other server.
-final class Rest implements AutoCloseable {
+final class MattermostRest implements AutoCloseable {
     static final ObjectMapper JSON = new ObjectMapper();
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int LONGEST_ANSWER = 16 << 20;
 
     private final HttpClient http;
-    private final Settings settings;
+    private final MattermostSettings settings;
 
-    Rest(Settings settings) {
+    MattermostRest(MattermostSettings settings) {
         this.settings = settings;
         http = settings.network()
                 .newClient()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(PATIENCE.dividedBy(2))
+                .connectTimeout(TIMEOUT.dividedBy(2))
                 .build();
     }
 
     Result<JsonNode> get(String path) {
-        return call(request(path), PATIENCE);
+        return call(newRequest(path), TIMEOUT);
     }
 
     Result<JsonNode> send(String method, String path, JsonNode body) {
         return call(
-                request(path)
+                newRequest(path)
                         .header("Content-Type", "application/json")
                         .method(method, HttpRequest.BodyPublishers.ofString(body.toString())),
-                PATIENCE);
+                TIMEOUT);
     }
 
     Result<JsonNode> upload(String channel, String name, FileBody body) {
@@ -61,22 +61,23 @@ final class Rest implements AutoCloseable {
             }
         });
         return call(
-                request("files?channel_id=" + channel + "&filename=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                newRequest("files?channel_id=" + channel + "&filename="
+                                + URLEncoder.encode(name, StandardCharsets.UTF_8))
                         .header("Content-Type", "application/octet-stream")
                         .POST(HttpRequest.BodyPublishers.fromPublisher(bytes, body.length())),
                 Duration.ofMinutes(2));
     }
 
-    CompletableFuture<WebSocket> socket(String query, WebSocket.Listener listener) {
-        var url = URI.create(settings.socket() + query);
+    CompletableFuture<WebSocket> openWebSocket(String query, WebSocket.Listener listener) {
+        var url = URI.create(settings.webSocketUrl() + query);
         var socket = http.newWebSocketBuilder()
                 .header("Authorization", "Bearer " + settings.token())
-                .connectTimeout(PATIENCE);
+                .connectTimeout(TIMEOUT);
         settings.network().proxyLogin(url).ifPresent(login -> socket.header("Proxy-Authorization", login));
         return socket.buildAsync(url, listener);
     }
 
-    private HttpRequest.Builder request(String path) {
+    private HttpRequest.Builder newRequest(String path) {
         return settings.network()
                 .newRequest(URI.create(settings.url() + "api/v4/" + path))
                 .header("Authorization", "Bearer " + settings.token());
@@ -88,7 +89,7 @@ final class Rest implements AutoCloseable {
                 request.build(),
                 HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), LONGEST_ANSWER));
         try {
-            return read(answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+            return toResult(answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException e) {
             var cause = e.getCause();
             return cause instanceof ConnectException
@@ -106,7 +107,7 @@ final class Rest implements AutoCloseable {
         }
     }
 
-    private static Result<JsonNode> read(HttpResponse<String> answer) {
+    private static Result<JsonNode> toResult(HttpResponse<String> answer) {
         var status = answer.statusCode();
         if (status == 429) {
             return new Result.Later<>(Duration.ofSeconds(answer.headers()
@@ -115,7 +116,7 @@ final class Rest implements AutoCloseable {
                     .map(Long::valueOf)
                     .orElse(1L)));
         }
-        var body = parsed(answer.body());
+        var body = parseJson(answer.body());
         if (status < 300 && body.isObject()) {
             return new Result.Done<>(body);
         }
@@ -139,7 +140,7 @@ final class Rest implements AutoCloseable {
     }
 
     /// Parses JSON. Returns a node without fields if the text is not JSON.
-    static JsonNode parsed(String text) {
+    static JsonNode parseJson(String text) {
         try {
             return JSON.readTree(text);
         } catch (IOException _) {

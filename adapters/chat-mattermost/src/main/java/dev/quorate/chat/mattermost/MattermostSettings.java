@@ -4,14 +4,14 @@ import dev.quorate.core.network.Network;
 import java.util.Optional;
 
 /// `url` is the server's, with a slash at its end. `socketUrl` is for a server that has its WebSocket elsewhere.
-public record Settings(String url, Optional<String> socketUrl, String token, Network network) {
-    public Settings {
+public record MattermostSettings(String url, Optional<String> socketUrl, String token, Network network) {
+    public MattermostSettings {
         if (!token.matches("[!-~]+")) {
             throw new IllegalArgumentException("not a token");
         }
     }
 
-    String socket() {
+    String webSocketUrl() {
         return socketUrl.orElse(url.replaceFirst("^http", "ws")).replaceFirst("/$", "") + "/api/v4/websocket";
     }
 

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("simulations")
-class MarkdownRenderingTest extends RenderingContract<Message> {
+class MattermostRendererTest extends RenderingContract<MattermostMessage> {
     /// A fenced block, an escape that all clients know, an entity, or a span of code: whichever begins first.
     private static final Pattern LITERAL =
             Pattern.compile("(?ms)^```\n.*?^ {0,3}`{3,} *$|\\\\[`*_\\[\\]>#|~+.-]|&#\\d\\d;|`[^`\n]+`(?!`)");
 
     @Override
-    protected ChatRenderer<Message> rendering() {
-        return new MarkdownRendering(Optional.empty());
+    protected ChatRenderer<MattermostMessage> rendering() {
+        return new MattermostRenderer(Optional.empty());
     }
 
     @Override
@@ -39,7 +39,7 @@ class MarkdownRenderingTest extends RenderingContract<Message> {
     }
 
     @Override
-    protected void isSafe(Message message) {
+    protected void isSafe(MattermostMessage message) {
         assertThat(message.markdown()).hasSizeLessThan(14_400);
         var live = LITERAL.matcher(message.markdown()).replaceAll(" ");
         assertThat(live.replace("**", "")).doesNotContainPattern("[@`*_\\[<>#|~$\\\\]|&\\w+;|://|www\\.");
@@ -49,7 +49,7 @@ class MarkdownRenderingTest extends RenderingContract<Message> {
     void a_message_of_the_watch_links_to_its_cluster_below_the_command() {
         var report = Report.of(List.of(Report.Row.headline("prod is degraded."), Report.Row.command("diagnose")));
         var incident = new Notice.Incident("1", "prod", Notice.Incident.Stage.BEGUN, report, List.of());
-        assertThat(new MarkdownRendering(Optional.of(new WebPageAddress("https://q.example")))
+        assertThat(new MattermostRenderer(Optional.of(new WebPageAddress("https://q.example")))
                         .renderNotice(incident)
                         .message()
                         .markdown())

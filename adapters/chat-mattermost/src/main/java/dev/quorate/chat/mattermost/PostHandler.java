@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Passes on the posts that are meant for the bot. Edits are ignored.
-record Posts(MessageHandler handler, MessageIndex index) {
+record PostHandler(MessageHandler handler, MessageIndex index) {
     /// A webhook posts with its creator's id. Anybody who knows its URL could approve in that person's name.
     private static final List<String> PROGRAMS = List.of("from_webhook", "from_bot", "from_oauth_app", "from_plugin");
 
-    void posted(JsonNode self, JsonNode data) {
-        var post = Rest.parsed(data.path("post").asText());
+    void onPost(JsonNode self, JsonNode data) {
+        var post = MattermostRest.parseJson(data.path("post").asText());
         var user = post.path("user_id").asText();
         if (user.equals(self.path("id").asText())
                 || !post.path("type").asText().isEmpty()
@@ -37,7 +37,7 @@ record Posts(MessageHandler handler, MessageIndex index) {
                 || (!root.isEmpty() && index.isOurThread(channel, root))) {
             handler.handle(new IncomingMessage(
                     new People.Account(MattermostDialect.CHAT, user),
-                    MattermostDialect.place(channel, user, id, root),
+                    MattermostDialect.toPlace(channel, user, id, root),
                     TypedText.unquote(mention.replaceFirst("").strip()),
                     addressing,
                     Optional.of("msg/" + id)));

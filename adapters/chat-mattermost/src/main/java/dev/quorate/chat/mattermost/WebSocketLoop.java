@@ -20,24 +20,24 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps the WebSocket open until the thread is interrupted. After a reconnect the server replays the missed events
 /// that it still has.
-final class Events implements Reconnector.Loop {
-    private static final Logger LOG = LoggerFactory.getLogger(Events.class);
+final class WebSocketLoop implements Reconnector.Loop {
+    private static final Logger LOG = LoggerFactory.getLogger(WebSocketLoop.class);
     /// After this much silence a ping tests the connection, because not every disconnect is reported.
     private static final Duration SILENCE = Duration.ofSeconds(10);
     private static final int LONGEST = 4 << 20;
 
-    private final Rest rest;
-    private final Posts posts;
-    private final Reactions reactions;
+    private final MattermostRest rest;
+    private final PostHandler posts;
+    private final ReactionHandler reactions;
     private final Reconnector reconnector;
     private String connection = "";
     private long next;
     private int failures;
 
-    Events(Rest rest, Posts posts, Reconnector reconnector) {
+    WebSocketLoop(MattermostRest rest, PostHandler posts, Reconnector reconnector) {
         this.rest = rest;
         this.posts = posts;
-        reactions = new Reactions(rest, posts.handler());
+        reactions = new ReactionHandler(rest, posts.handler());
         this.reconnector = reconnector;
     }
 
@@ -53,10 +53,10 @@ final class Events implements Reconnector.Loop {
 
     /// Listens until the connection ends, and returns why it ended.
     private String listen(JsonNode self) throws InterruptedException {
-        var frames = new Frames();
+        var frames = new FrameQueue();
         WebSocket socket;
         try {
-            socket = rest.socket(
+            socket = rest.openWebSocket(
                             connection.isEmpty()
                                     ? ""
                                     : "?connection_id=" + URLEncoder.encode(connection, StandardCharsets.UTF_8)
@@ -77,7 +77,7 @@ final class Events implements Reconnector.Loop {
                 if (frame == null || frame.isEmpty()) {
                     return frame == null ? "fell silent" : "was closed";
                 }
-                onEvent(self, Rest.parsed(frame.get()));
+                onEvent(self, MattermostRest.parseJson(frame.get()));
                 failures = 1;
                 socket.request(1);
             }
@@ -92,14 +92,14 @@ final class Events implements Reconnector.Loop {
         next = event.path("seq").asLong(next - 1) + 1;
         switch (event.path("event").asText()) {
             case "hello" -> connection = event.at("/data/connection_id").asText();
-            case "posted" -> posts.posted(self, event.path("data"));
-            case "reaction_added" -> reactions.added(self, event.path("data"));
+            case "posted" -> posts.onPost(self, event.path("data"));
+            case "reaction_added" -> reactions.onReaction(self, event.path("data"));
             default -> {}
         }
     }
 
     /// Hands over one message at a time. An empty Optional marks the end, which may come while a message waits.
-    private static final class Frames implements WebSocket.Listener {
+    private static final class FrameQueue implements WebSocket.Listener {
         private final BlockingQueue<Optional<String>> whole = new LinkedBlockingQueue<>(2);
         private final StringBuilder text = new StringBuilder();
 

@@ -7,24 +7,24 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Checks accounts and channels with the server, without a cache.
-public final class Directory implements AutoCloseable {
-    private final Rest rest;
+public final class MattermostDirectory implements AutoCloseable {
+    private final MattermostRest rest;
 
-    public Directory(Settings settings) {
-        this(new Rest(settings));
+    public MattermostDirectory(MattermostSettings settings) {
+        this(new MattermostRest(settings));
     }
 
-    Directory(Rest rest) {
+    MattermostDirectory(MattermostRest rest) {
         this.rest = rest;
     }
 
     /// Returns why the bot cannot serve in this channel; empty if it can.
-    public Optional<Refusal> examine(String channel) {
-        return channel(channel)
+    public Optional<Refusal> checkBotAccess(String channel) {
+        return checkChannel(channel)
                 .or(() -> refusalFor("channels/" + channel + "/members/me", "the bot's membership", _ -> ""));
     }
 
-    Optional<Refusal> channel(String channel) {
+    Optional<Refusal> checkChannel(String channel) {
         return refusalFor(
                 "channels/" + channel,
                 "this channel",
@@ -33,16 +33,16 @@ public final class Directory implements AutoCloseable {
                         : found.path("shared").asBoolean() ? "This channel is shared with another server." : "");
     }
 
-    Optional<Refusal> account(String user, String channel) {
-        return refusalFor("users/" + user, "this account", Directory::objection)
-                .or(() -> channel(channel))
+    Optional<Refusal> checkAccount(String user, String channel) {
+        return refusalFor("users/" + user, "this account", MattermostDirectory::accountProblem)
+                .or(() -> checkChannel(channel))
                 .or(() -> refusalFor(
                         "channels/" + channel + "/members/" + user,
                         "this account's membership of the channel",
                         _ -> ""));
     }
 
-    private static String objection(JsonNode user) {
+    private static String accountProblem(JsonNode user) {
         if (user.path("delete_at").asLong(-1) != 0) {
             return "This Mattermost account is deactivated.";
         }
@@ -62,15 +62,15 @@ public final class Directory implements AutoCloseable {
             case Result.Done<String>(var why) ->
                 why.isEmpty()
                         ? Optional.empty()
-                        : no(why, "Use a full account in a channel of this server alone, or the console.");
-            case Result.Refused<String>(var error, var whatToDo, _) -> no(unconfirmed + error + ".", whatToDo);
-            case Result.Unreached<String>(var why) -> no(unconfirmed + why + ".", later);
-            case Result.Unknown<String>(var why) -> no(unconfirmed + why + ".", later);
-            case Result.Later<String> _ -> no(unconfirmed + "it limits my calls.", later);
+                        : refuse(why, "Use a full account in a channel of this server alone, or the console.");
+            case Result.Refused<String>(var error, var whatToDo, _) -> refuse(unconfirmed + error + ".", whatToDo);
+            case Result.Unreached<String>(var why) -> refuse(unconfirmed + why + ".", later);
+            case Result.Unknown<String>(var why) -> refuse(unconfirmed + why + ".", later);
+            case Result.Later<String> _ -> refuse(unconfirmed + "it limits my calls.", later);
         };
     }
 
-    private static Optional<Refusal> no(String why, String instead) {
+    private static Optional<Refusal> refuse(String why, String instead) {
         return Optional.of(new Refusal("I did nothing.", why, instead));
     }
 

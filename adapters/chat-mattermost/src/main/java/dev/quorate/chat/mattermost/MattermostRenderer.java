@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Renders notices as Mattermost Markdown. A card lists the commands to type, because Mattermost does not sign clicks.
-final class MarkdownRendering extends SheetChatRenderer<Message> {
+final class MattermostRenderer extends SheetChatRenderer<MattermostMessage> {
     /// A post holds 16,383 characters. The rest is for 30 mentions.
     private static final int LONGEST = 14_000;
     /// Reserved for the title, the commands to type and the small print.
-    private static final int FURNITURE = 2_000;
+    private static final int RESERVED = 2_000;
 
     /// The signs that every client of Mattermost shows without the backslash before them.
     private static final Pattern ESCAPABLE = Pattern.compile("[`*_\\[\\]>#|~]|^[-+]|(?<=^\\d{1,9})\\.(?= )");
@@ -37,101 +37,103 @@ final class MarkdownRendering extends SheetChatRenderer<Message> {
 
     private static final Pattern MARKUP = Pattern.compile("(" + ESCAPABLE + ")|" + UNESCAPABLE);
 
-    MarkdownRendering(Optional<WebPageAddress> page) {
+    MattermostRenderer(Optional<WebPageAddress> page) {
         super(page);
     }
 
     @Override
-    public Message renderCard(Card card) {
-        var link = linkOf(card).map(to -> "\n" + markdown(to)).orElse("");
-        return new Message(
-                card(card, view(card), CardButtons.asTypedCommands(card)).markdown() + link, List.of());
+    public MattermostMessage renderCard(Card card) {
+        var link = linkOf(card).map(to -> "\n" + toMarkdown(to)).orElse("");
+        return new MattermostMessage(
+                buildCard(card, layOut(card), CardButtons.asTypedCommands(card)).markdown() + link, List.of());
     }
 
-    private static Message card(Card card, CardView view, Line next) {
+    private static MattermostMessage buildCard(Card card, CardView view, Line next) {
         var top = new ArrayList<>(List.of(Line.bold(view.title()).truncate(200)));
         top.addAll(view.summaryLines());
         var end = List.of(next, Line.of(CardFooter.of(card, false)));
-        return new Message(
+        return new MattermostMessage(
                 Stream.of(top, view.detailLines(), end)
-                        .map(lines -> text(lines).strip())
+                        .map(lines -> joinLines(lines).strip())
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining("\n\n")),
                 List.of());
     }
 
     @Override
-    protected Message renderPreview(Card card) {
-        return card(card, view(card).asPreview(), Line.of(""));
+    protected MattermostMessage renderPreview(Card card) {
+        return buildCard(card, layOut(card).asPreview(), Line.of(""));
     }
 
     @Override
     public boolean showsAll(Card card) {
-        return view(card).showsAll();
+        return layOut(card).showsAll();
     }
 
-    private static CardView view(Card card) {
-        var room = LONGEST - FURNITURE;
+    private static CardView layOut(Card card) {
+        var room = LONGEST - RESERVED;
         return CardView.of(
-                card, new CardView.SizeLimits(room, room, line -> markdown(line).length()));
+                card,
+                new CardView.SizeLimits(room, room, line -> toMarkdown(line).length()));
     }
 
     @Override
-    protected RenderedNotice<Message> renderSheet(Function<MessageSizeLimits, MessageLayout> within, boolean silent) {
-        var roomy = rendered(within.apply(new MessageSizeLimits(10_000, 2_800, 2_600)));
+    protected RenderedNotice<MattermostMessage> renderSheet(
+            Function<MessageSizeLimits, MessageLayout> within, boolean silent) {
+        var roomy = render(within.apply(new MessageSizeLimits(10_000, 2_800, 2_600)));
         // Markup makes a text up to five times as long, and a sheet has up to four lines.
         return roomy.message().markdown().length() < LONGEST
                 ? roomy
-                : rendered(within.apply(new MessageSizeLimits(2_600, 650, 2_600)));
+                : render(within.apply(new MessageSizeLimits(2_600, 650, 2_600)));
     }
 
-    private static RenderedNotice<Message> rendered(MessageLayout messageLayout) {
+    private static RenderedNotice<MattermostMessage> render(MessageLayout messageLayout) {
         var columns = messageLayout.columns().stream()
                 .map(line -> line.toPlainText().replace("```", "'''") + "\n")
                 .collect(Collectors.joining());
-        var markdown = text(messageLayout.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
+        var markdown = joinLines(messageLayout.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
         // Beside a command, a link would be copied with it. Beside a fence, it would keep that from closing.
-        var link = messageLayout.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + markdown(to));
+        var link = messageLayout.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + toMarkdown(to));
         var acks = messageLayout.buttons().stream().filter(CommandButton::isAck).toList();
         var ack = acks.stream().map(CommandButton::command).findFirst().filter(_ -> acks.size() == 1);
-        var hint = ack.map(_ -> "\nA click on :" + Reactions.EMOJI + ": below says `ack`.");
+        var hint = ack.map(_ -> "\nA click on :" + ReactionHandler.EMOJI + ": below says `ack`.");
         return new RenderedNotice<>(
-                new Message(markdown + hint.orElse("") + link.orElse(""), messageLayout.calls(), ack),
+                new MattermostMessage(markdown + hint.orElse("") + link.orElse(""), messageLayout.calls(), ack),
                 messageLayout.file());
     }
 
     @Override
-    public Optional<Message> tryJoin(Message first, Message next) {
+    public Optional<MattermostMessage> tryJoin(MattermostMessage first, MattermostMessage next) {
         return Optional.of(first.markdown() + "\n" + next.markdown())
                 .filter(both -> both.length() < LONGEST / 4 && first.calls().isEmpty())
                 .filter(_ -> first.ack().isEmpty() && next.ack().isEmpty())
-                .map(both -> new Message(both, next.calls()));
+                .map(both -> new MattermostMessage(both, next.calls()));
     }
 
-    private static String text(List<Line> lines) {
-        return lines.stream().map(MarkdownRendering::markdown).collect(Collectors.joining("\n"));
+    private static String joinLines(List<Line> lines) {
+        return lines.stream().map(MattermostRenderer::toMarkdown).collect(Collectors.joining("\n"));
     }
 
-    private static String markdown(MessageLayout.Link link) {
+    private static String toMarkdown(MessageLayout.Link link) {
         return "[" + link.label() + "](" + link.url() + ")";
     }
 
-    private static String markdown(Line line) {
+    private static String toMarkdown(Line line) {
         var text = new StringBuilder();
         for (var span : line.withUrlsAsCode().spans()) {
             var afterCode = !text.isEmpty() && text.charAt(text.length() - 1) == '`';
             text.append(
                     switch (span.style()) {
                         case CODE -> (afterCode ? " `" : "`") + span.text().replace('`', '\'') + "`";
-                        case BOLD -> escaped(span.text()).replaceFirst("\\S(.*\\S)?", "**$0**");
-                        case PLAIN, TIME, RELATIVE -> escaped(span.text());
+                        case BOLD -> escape(span.text()).replaceFirst("\\S(.*\\S)?", "**$0**");
+                        case PLAIN, TIME, RELATIVE -> escape(span.text());
                     });
         }
         return text.toString().strip();
     }
 
     /// Escapes text. The server detects a mention even after a backslash, so `@` is spelled out.
-    private static String escaped(String text) {
+    private static String escape(String text) {
         return MARKUP.matcher(TextEscaper.breakLinks(text))
                 .replaceAll(sign -> Matcher.quoteReplacement(
                         sign.group(1) != null

@@ -11,17 +11,17 @@ import org.slf4j.LoggerFactory;
 
 /// The button for `ack`. Mattermost sends the click on a real button unsigned, but a reaction arrives over the bot's
 /// own WebSocket, like a post.
-record Reactions(Rest rest, MessageHandler handler) {
+record ReactionHandler(MattermostRest rest, MessageHandler handler) {
     static final String EMOJI = "eyes";
 
     /// The property of a post that holds the command.
     static final String COMMAND = "quorate_ack";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Reactions.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReactionHandler.class);
 
     /// Reacts to our own post, so that people only have to click. If that fails, they can still add the reaction.
-    static void offer(Rest rest, JsonNode post) {
-        var reaction = Rest.JSON
+    static void addAckReaction(MattermostRest rest, JsonNode post) {
+        var reaction = MattermostRest.JSON
                 .createObjectNode()
                 .put("user_id", post.path("user_id").asText())
                 .put("post_id", post.path("id").asText())
@@ -32,8 +32,8 @@ record Reactions(Rest rest, MessageHandler handler) {
     }
 
     /// Anybody can give a post of their own the property, so only ours count.
-    void added(JsonNode self, JsonNode data) {
-        var reaction = Rest.parsed(data.path("reaction").asText());
+    void onReaction(JsonNode self, JsonNode data) {
+        var reaction = MattermostRest.parseJson(data.path("reaction").asText());
         var user = reaction.path("user_id").asText();
         var id = reaction.path("post_id").asText();
         if (reaction.path("emoji_name").asText().equals(EMOJI)
@@ -44,7 +44,7 @@ record Reactions(Rest rest, MessageHandler handler) {
                 && post.path("props").has(COMMAND)) {
             handler.handle(new IncomingMessage(
                     new People.Account(MattermostDialect.CHAT, user),
-                    MattermostDialect.place(
+                    MattermostDialect.toPlace(
                             post.path("channel_id").asText(),
                             user,
                             id,
