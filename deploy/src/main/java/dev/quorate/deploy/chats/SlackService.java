@@ -1,7 +1,7 @@
 package dev.quorate.deploy.chats;
 
-import dev.quorate.chat.slack.Settings;
 import dev.quorate.chat.slack.SlackChat;
+import dev.quorate.chat.slack.SlackSettings;
 import dev.quorate.chat.slack.api.SetupCheck;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.inbound.Menus;
@@ -119,12 +119,12 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
 
     private SlackChat chat(Dependencies dependencies) throws IOException {
         var secret = mode.secret().as(Token::new);
-        var settings = new Settings(
+        var settings = new SlackSettings(
                 apiUrl,
                 botToken.as(Token::new),
                 switch (mode) {
-                    case Socket _ -> new Settings.Mode.Socket(secret);
-                    case Http http -> new Settings.Mode.Http(http.address(), secret);
+                    case Socket _ -> new SlackSettings.Mode.Socket(secret);
+                    case Http http -> new SlackSettings.Mode.Http(http.address(), secret);
                 },
                 way.network());
         return new SlackChat(settings, dependencies.of(name()));

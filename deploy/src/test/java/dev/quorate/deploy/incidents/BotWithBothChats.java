@@ -62,10 +62,10 @@ final class BotWithBothChats implements AutoCloseable {
                 .people(Engineer.roster())
                 .build();
         slackChat = new SlackChat(
-                new dev.quorate.chat.slack.Settings(
+                new dev.quorate.chat.slack.SlackSettings(
                         slack.apiUrl(),
                         new dev.quorate.chat.slack.api.Token(FakeSlack.BOT_TOKEN),
-                        new dev.quorate.chat.slack.Settings.Mode.Socket(
+                        new dev.quorate.chat.slack.SlackSettings.Mode.Socket(
                                 new dev.quorate.chat.slack.api.Token(FakeSlack.APP_TOKEN))),
                 new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));
         discordChat = new DiscordChat(

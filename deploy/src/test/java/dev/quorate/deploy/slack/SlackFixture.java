@@ -1,7 +1,7 @@
 package dev.quorate.deploy.slack;
 
-import dev.quorate.chat.slack.Settings;
 import dev.quorate.chat.slack.SlackChat;
+import dev.quorate.chat.slack.SlackSettings;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
@@ -215,10 +215,10 @@ final class SlackFixture implements ChatFixture {
         slack.close();
     }
 
-    static Settings settings(FakeSlack slack) {
-        return new Settings(
+    static SlackSettings settings(FakeSlack slack) {
+        return new SlackSettings(
                 slack.apiUrl(),
                 new Token(FakeSlack.BOT_TOKEN),
-                new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
+                new SlackSettings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
     }
 }

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.gson.JsonParser;
 import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.chat.slack.Settings;
 import dev.quorate.chat.slack.SlackChat;
+import dev.quorate.chat.slack.SlackSettings;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
@@ -205,8 +205,8 @@ final class ReleasedThreadsTest {
     }
 
     private static SlackChat chat(FakeSlack slack, RemoteChat.Dependencies dependencies) {
-        var socket = new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN));
-        return new SlackChat(new Settings(slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), socket), dependencies);
+        var socket = new SlackSettings.Mode.Socket(new Token(FakeSlack.APP_TOKEN));
+        return new SlackChat(new SlackSettings(slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), socket), dependencies);
     }
 
     private static DiscordChat chat(FakeDiscord discord, Engine engine, RemoteChat.Dependencies dependencies) {

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.stream;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.quorate.chat.slack.Settings;
 import dev.quorate.chat.slack.SlackChat;
+import dev.quorate.chat.slack.SlackSettings;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
@@ -55,8 +55,8 @@ final class StreamingBot {
                 .rule(RehearsalBot.approvals(1))
                 .onCall("alice", "bob")
                 .build();
-        var settings = new Settings(
-                api, new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
+        var settings = new SlackSettings(
+                api, new Token(FakeSlack.BOT_TOKEN), new SlackSettings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
         slack = new SlackChat(
                 settings, new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));
         engine.connect(List.of(new ScriptedChat("console", "unix"), slack));

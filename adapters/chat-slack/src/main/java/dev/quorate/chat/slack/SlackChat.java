@@ -19,12 +19,12 @@ import java.util.Optional;
 
 /// The Slack adapter: sends the outbox entries for Slack and receives its messages.
 public final class SlackChat extends RemoteChat<Message> {
-    private final Settings settings;
+    private final SlackSettings settings;
     private final WebApi api;
     private final Directory directory;
     private Optional<Transport> transport = Optional.empty();
 
-    public SlackChat(Settings settings, Dependencies bot) {
+    public SlackChat(SlackSettings settings, Dependencies bot) {
         var api = new WebApi(settings.apiUrl(), settings.botToken(), settings.network(), bot.clock());
         super(api, new BlockRendering(bot.page()), new SlackDialect(), bot);
         this.settings = settings;
@@ -41,7 +41,7 @@ public final class SlackChat extends RemoteChat<Message> {
     /// Like `start`, but only receives. A standby bot uses this, because only the leader sends from the outbox.
     public synchronized void listen(MessageHandler engine, Menus menus) {
         var handler = interactionHandler(engine);
-        var shown = new ClickViews(cards);
+        var shown = new ClickResponder(cards);
         var inbound = new SlackListener(
                 api.sdk(),
                 settings.botToken().secret(),
@@ -54,8 +54,9 @@ public final class SlackChat extends RemoteChat<Message> {
                 clock,
                 new Surfaces(api, menus, handler, shown, clock));
         var begun = switch (settings.mode()) {
-            case Settings.Mode.Socket(var appToken) -> inbound.bySocket(appToken.secret(), settings.network());
-            case Settings.Mode.Http(var listen, var signingSecret) -> inbound.byHttp(listen, signingSecret.secret());
+            case SlackSettings.Mode.Socket(var appToken) -> inbound.bySocket(appToken.secret(), settings.network());
+            case SlackSettings.Mode.Http(var listen, var signingSecret) ->
+                inbound.byHttp(listen, signingSecret.secret());
         };
         begun.start();
         transport = Optional.of(begun);

@@ -37,8 +37,10 @@ final class HttpChatTest {
         var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
         try (var slack = FakeSlack.start(clock)) {
             slack.channel(CHANNEL, "U024BE7LH", "U024BE7LJ");
-            var settings = new Settings(
-                    slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Http(listen, new Token(SECRET)));
+            var settings = new SlackSettings(
+                    slack.apiUrl(),
+                    new Token(FakeSlack.BOT_TOKEN),
+                    new SlackSettings.Mode.Http(listen, new Token(SECRET)));
             try (var chat = new SlackChat(
                     settings,
                     new RemoteChat.Dependencies(

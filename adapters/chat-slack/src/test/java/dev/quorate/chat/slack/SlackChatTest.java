@@ -87,11 +87,11 @@ final class SlackChatTest {
         }
     }
 
-    private static Settings settings(FakeSlack slack) {
-        return new Settings(
+    private static SlackSettings settings(FakeSlack slack) {
+        return new SlackSettings(
                 slack.apiUrl(),
                 new Token(FakeSlack.BOT_TOKEN),
-                new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
+                new SlackSettings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
     }
 
     private static void reads(String transcript) {

@@ -7,8 +7,8 @@ import java.net.InetSocketAddress;
 /// How to reach Slack, and how Slack reaches us.
 ///
 /// - `apiUrl`: the base of the Web API with its slash, `https://slack.com/api/`
-public record Settings(String apiUrl, Token botToken, Mode mode, Network network) {
-    public Settings(String apiUrl, Token botToken, Mode mode) {
+public record SlackSettings(String apiUrl, Token botToken, Mode mode, Network network) {
+    public SlackSettings(String apiUrl, Token botToken, Mode mode) {
         this(apiUrl, botToken, mode, Network.ofJava());
     }
 

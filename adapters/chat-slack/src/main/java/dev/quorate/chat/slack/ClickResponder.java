@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// Supplies what a click shows: a form, the whole plan, or a private reply. Has nothing for a plan that we never
 /// posted.
-record ClickViews(PostedCards cards) implements ModalForms, ClickReplies {
+record ClickResponder(PostedCards cards) implements ModalForms, ClickReplies {
     @Override
     public View denial(String digest) {
         return Modals.denial(
