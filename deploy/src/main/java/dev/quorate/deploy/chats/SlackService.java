@@ -2,8 +2,8 @@ package dev.quorate.deploy.chats;
 
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.SlackSettings;
-import dev.quorate.chat.slack.api.SetupCheck;
-import dev.quorate.chat.slack.api.Token;
+import dev.quorate.chat.slack.api.SlackSetupCheck;
+import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
@@ -118,10 +118,10 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
     }
 
     private SlackChat chat(Dependencies dependencies) throws IOException {
-        var secret = mode.secret().as(Token::new);
+        var secret = mode.secret().as(SlackToken::new);
         var settings = new SlackSettings(
                 apiUrl,
-                botToken.as(Token::new),
+                botToken.as(SlackToken::new),
                 switch (mode) {
                     case Socket _ -> new SlackSettings.Mode.Socket(secret);
                     case Http http -> new SlackSettings.Mode.Http(http.address(), secret);
@@ -132,8 +132,10 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
 
     @Override
     public List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException {
-        var appToken = mode instanceof Socket(var file) ? Optional.of(file.as(Token::new)) : Optional.<Token>empty();
-        return way.examine(urls(), network -> SetupCheck.of(apiUrl, network, botToken.as(Token::new), appToken, rooms));
+        var appToken =
+                mode instanceof Socket(var file) ? Optional.of(file.as(SlackToken::new)) : Optional.<SlackToken>empty();
+        return way.examine(
+                urls(), network -> SlackSetupCheck.run(apiUrl, network, botToken.as(SlackToken::new), appToken, rooms));
     }
 
     /// Slack hands out addresses on other hosts for files and sockets, which a proxy may not allow.

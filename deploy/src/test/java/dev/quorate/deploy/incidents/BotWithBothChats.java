@@ -64,9 +64,9 @@ final class BotWithBothChats implements AutoCloseable {
         slackChat = new SlackChat(
                 new dev.quorate.chat.slack.SlackSettings(
                         slack.apiUrl(),
-                        new dev.quorate.chat.slack.api.Token(FakeSlack.BOT_TOKEN),
+                        new dev.quorate.chat.slack.api.SlackToken(FakeSlack.BOT_TOKEN),
                         new dev.quorate.chat.slack.SlackSettings.Mode.Socket(
-                                new dev.quorate.chat.slack.api.Token(FakeSlack.APP_TOKEN))),
+                                new dev.quorate.chat.slack.api.SlackToken(FakeSlack.APP_TOKEN))),
                 new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));
         discordChat = new DiscordChat(
                 new dev.quorate.chat.discord.DiscordSettings(

@@ -3,7 +3,7 @@ package dev.quorate.deploy.slack;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.SlackSettings;
 import dev.quorate.chat.slack.api.SlackLocation;
-import dev.quorate.chat.slack.api.Token;
+import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.delivery.RemoteChat;
@@ -218,7 +218,7 @@ final class SlackFixture implements ChatFixture {
     static SlackSettings settings(FakeSlack slack) {
         return new SlackSettings(
                 slack.apiUrl(),
-                new Token(FakeSlack.BOT_TOKEN),
-                new SlackSettings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
+                new SlackToken(FakeSlack.BOT_TOKEN),
+                new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN)));
     }
 }

@@ -9,7 +9,7 @@ import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.SlackSettings;
-import dev.quorate.chat.slack.api.Token;
+import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Person;
@@ -205,8 +205,9 @@ final class ReleasedThreadsTest {
     }
 
     private static SlackChat chat(FakeSlack slack, RemoteChat.Dependencies dependencies) {
-        var socket = new SlackSettings.Mode.Socket(new Token(FakeSlack.APP_TOKEN));
-        return new SlackChat(new SlackSettings(slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), socket), dependencies);
+        var socket = new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN));
+        return new SlackChat(
+                new SlackSettings(slack.apiUrl(), new SlackToken(FakeSlack.BOT_TOKEN), socket), dependencies);
     }
 
     private static DiscordChat chat(FakeDiscord discord, Engine engine, RemoteChat.Dependencies dependencies) {

@@ -3,7 +3,7 @@ package dev.quorate.deploy.stream;
 import com.sun.management.OperatingSystemMXBean;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.SlackSettings;
-import dev.quorate.chat.slack.api.Token;
+import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.ClusterName;
@@ -56,7 +56,9 @@ final class StreamingBot {
                 .onCall("alice", "bob")
                 .build();
         var settings = new SlackSettings(
-                api, new Token(FakeSlack.BOT_TOKEN), new SlackSettings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
+                api,
+                new SlackToken(FakeSlack.BOT_TOKEN),
+                new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN)));
         slack = new SlackChat(
                 settings, new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));
         engine.connect(List.of(new ScriptedChat("console", "unix"), slack));

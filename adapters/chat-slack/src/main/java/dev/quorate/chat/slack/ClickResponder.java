@@ -35,11 +35,11 @@ record ClickResponder(PostedCards cards) implements ModalForms, ClickReplies {
 
     @Override
     public void show(String digest, SlackLocation location) {
-        cards.showPlan(digest, location.place());
+        cards.showPlan(digest, location.toPlace());
     }
 
     @Override
     public void whisper(SlackLocation location, String text) {
-        cards.replyPrivately(location.place(), List.of(text));
+        cards.replyPrivately(location.toPlace(), List.of(text));
     }
 }

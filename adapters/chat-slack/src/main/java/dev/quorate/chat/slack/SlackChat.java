@@ -1,8 +1,8 @@
 package dev.quorate.chat.slack;
 
-import dev.quorate.chat.slack.api.Directory;
+import dev.quorate.chat.slack.api.SlackClient;
 import dev.quorate.chat.slack.api.SlackDialect;
-import dev.quorate.chat.slack.api.WebApi;
+import dev.quorate.chat.slack.api.SlackDirectory;
 import dev.quorate.chat.slack.cards.BlockRendering;
 import dev.quorate.chat.slack.cards.Message;
 import dev.quorate.chat.slack.inbound.Menus;
@@ -20,16 +20,16 @@ import java.util.Optional;
 /// The Slack adapter: sends the outbox entries for Slack and receives its messages.
 public final class SlackChat extends RemoteChat<Message> {
     private final SlackSettings settings;
-    private final WebApi api;
-    private final Directory directory;
+    private final SlackClient api;
+    private final SlackDirectory directory;
     private Optional<Transport> transport = Optional.empty();
 
     public SlackChat(SlackSettings settings, Dependencies bot) {
-        var api = new WebApi(settings.apiUrl(), settings.botToken(), settings.network(), bot.clock());
+        var api = new SlackClient(settings.apiUrl(), settings.botToken(), settings.network(), bot.clock());
         super(api, new BlockRendering(bot.page()), new SlackDialect(), bot);
         this.settings = settings;
         this.api = api;
-        directory = new Directory(api.sdk(), settings.botToken().secret(), clock);
+        directory = new SlackDirectory(api.sdk(), settings.botToken().secret(), clock);
     }
 
     /// Returns immediately, as Slack may be down. Throws if HTTP mode cannot listen or has no valid signing secret.
@@ -49,8 +49,8 @@ public final class SlackChat extends RemoteChat<Message> {
                 index,
                 shown,
                 shown,
-                directory::changed,
-                directory::isAbsent,
+                directory::invalidateUser,
+                directory::isBotAbsent,
                 clock,
                 new Surfaces(api, menus, handler, shown, clock));
         var begun = switch (settings.mode()) {

@@ -2,7 +2,7 @@ package dev.quorate.chat.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.api.Token;
+import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.Url;
@@ -39,8 +39,8 @@ final class HttpChatTest {
             slack.channel(CHANNEL, "U024BE7LH", "U024BE7LJ");
             var settings = new SlackSettings(
                     slack.apiUrl(),
-                    new Token(FakeSlack.BOT_TOKEN),
-                    new SlackSettings.Mode.Http(listen, new Token(SECRET)));
+                    new SlackToken(FakeSlack.BOT_TOKEN),
+                    new SlackSettings.Mode.Http(listen, new SlackToken(SECRET)));
             try (var chat = new SlackChat(
                     settings,
                     new RemoteChat.Dependencies(

@@ -3,7 +3,7 @@ package dev.quorate.chat.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.api.SlackLocation;
-import dev.quorate.chat.slack.api.Token;
+import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Request;
@@ -90,8 +90,8 @@ final class SlackChatTest {
     private static SlackSettings settings(FakeSlack slack) {
         return new SlackSettings(
                 slack.apiUrl(),
-                new Token(FakeSlack.BOT_TOKEN),
-                new SlackSettings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
+                new SlackToken(FakeSlack.BOT_TOKEN),
+                new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN)));
     }
 
     private static void reads(String transcript) {
@@ -119,9 +119,9 @@ final class SlackChatTest {
                 chat,
                 new RunEvent.Proposed(
                         request,
-                        SlackLocation.top(CHANNEL, "1712345678.000100", "U024BE7LH")
+                        SlackLocation.atTopLevel(CHANNEL, "1712345678.000100", "U024BE7LH")
                                 .orElseThrow()
-                                .place()));
+                                .toPlace()));
         Await.until(
                 "the call for approvers",
                 () -> store.outbox().metadata("slack", "called/" + RUN).isPresent());

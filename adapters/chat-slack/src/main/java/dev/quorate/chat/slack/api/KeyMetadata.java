@@ -19,18 +19,18 @@ final class KeyMetadata {
     }
 
     /// Empty for metadata that is not ours.
-    static Optional<MessageKey> key(Message.Metadata metadata) {
+    static Optional<MessageKey> readKey(Message.Metadata metadata) {
         var payload = metadata.getEventPayload();
         return EVENT.equals(metadata.getEventType())
                         && payload != null
                         && payload.get("letter") instanceof Number outboxEntry
                         && payload.get("with") instanceof String with
                         && payload.get("part") instanceof String part
-                ? numbers(with).map(more -> new MessageKey(outboxEntry.longValue(), more, part))
+                ? parseNumbers(with).map(more -> new MessageKey(outboxEntry.longValue(), more, part))
                 : Optional.empty();
     }
 
-    private static Optional<List<Long>> numbers(String text) {
+    private static Optional<List<Long>> parseNumbers(String text) {
         try {
             return Optional.of(Arrays.stream(text.split(" ", -1))
                     .filter(number -> !number.isEmpty())

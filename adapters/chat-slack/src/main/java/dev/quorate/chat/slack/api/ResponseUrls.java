@@ -21,30 +21,30 @@ final class ResponseUrls {
     /// Slack takes five answers within half an hour.
     private static final int USES = 5;
 
-    private static final Duration GOOD = Duration.ofMinutes(29);
+    private static final Duration VALIDITY = Duration.ofMinutes(29);
 
     private record ResponseUrl(String url, AtomicInteger used) {}
 
     private final OkHttpClient http;
     private final String origin;
-    private final Cache<String, ResponseUrl> passes;
+    private final Cache<String, ResponseUrl> urls;
 
     ResponseUrls(OkHttpClient http, String apiUrl, Clock clock) {
         this.http = http;
         origin = URI.create(apiUrl).resolve("/").toString();
-        passes = Directory.cache(clock, GOOD);
+        urls = SlackDirectory.newCache(clock, VALIDITY);
     }
 
     /// Keeps only a URL on the API's host or its `hooks.` subdomain, so that no payload makes us call another host.
-    void keep(String channel, String user, String url) {
+    void remember(String channel, String user, String url) {
         if (url.startsWith(origin) || url.startsWith(origin.replace("://", "://hooks."))) {
-            passes.put(channel + " " + user, new ResponseUrl(url, new AtomicInteger()));
+            urls.put(channel + " " + user, new ResponseUrl(url, new AtomicInteger()));
         }
     }
 
     /// Replies through the response URL. Returns false if the message must be sent the ordinary way.
-    boolean answer(String channel, String user, Message message) {
-        var pass = passes.getIfPresent(channel + " " + user);
+    boolean tryReply(String channel, String user, Message message) {
+        var pass = urls.getIfPresent(channel + " " + user);
         if (pass == null || pass.used().incrementAndGet() > USES) {
             return false;
         }

@@ -41,22 +41,24 @@ public final class SlackDialect implements ChatDialect {
     @Override
     public Optional<CommandOrigin> originOf(Place place) {
         return SlackLocation.of(place)
-                .map(location -> new CommandOrigin(location.user(), answerIn(location), cardIn(location)));
+                .map(location -> new CommandOrigin(location.user(), answerThread(location), cardThread(location)));
     }
 
     /// A direct conversation needs no threads until the user starts one.
-    private static Optional<String> answerIn(SlackLocation location) {
-        return location.isDirect() && location.kind() == SlackLocation.Kind.TOP ? Optional.empty() : location.root();
+    private static Optional<String> answerThread(SlackLocation location) {
+        return location.isDirect() && location.kind() == SlackLocation.Kind.TOP
+                ? Optional.empty()
+                : location.threadRoot();
     }
 
-    private static Optional<String> cardIn(SlackLocation location) {
-        return location.kind() == SlackLocation.Kind.THREAD ? location.root() : Optional.empty();
+    private static Optional<String> cardThread(SlackLocation location) {
+        return location.kind() == SlackLocation.Kind.THREAD ? location.threadRoot() : Optional.empty();
     }
 
     /// Keeps the calls of one method below tier 3: the burst is three quarters of what that allows in a minute, and
     /// then
     /// calls go at four fifths of its rate. A vote still counts if its lookup is late, but not if Slack refuses it.
-    static RateLimiter tierThree() {
+    static RateLimiter newTier3Limiter() {
         return new RateLimiter(Duration.ofMillis(1_500), 38);
     }
 }

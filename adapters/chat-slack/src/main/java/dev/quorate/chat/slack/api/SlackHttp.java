@@ -34,7 +34,7 @@ final class SlackHttp {
         config.setTokenExistenceVerificationEnabled(false);
         // The SDK has its own reading of HTTPS_PROXY, which knows no NO_PROXY.
         config.setProxyUrl(null);
-        http = limited(SlackHttpClient.buildOkHttpClient(config)
+        http = buildClient(SlackHttpClient.buildOkHttpClient(config)
                 .newBuilder()
                 .proxySelector(network.proxySelector())
                 .proxyAuthenticator((_, refusal) -> withProxyLogin(network, refusal))
@@ -69,7 +69,7 @@ final class SlackHttp {
                 .orElse(null);
     }
 
-    private static OkHttpClient limited(OkHttpClient.Builder plain) {
+    private static OkHttpClient buildClient(OkHttpClient.Builder plain) {
         Set<Call> underWay = ConcurrentHashMap.newKeySet();
         return plain.connectTimeout(CONNECT)
                 .readTimeout(READ)
@@ -78,7 +78,7 @@ final class SlackHttp {
                 // OkHttp's own retry could post a message twice.
                 .retryOnConnectionFailure(false)
                 .followRedirects(false)
-                .addInterceptor(chain -> told(chain, underWay))
+                .addInterceptor(chain -> detectUnsent(chain, underWay))
                 .addNetworkInterceptor(chain -> {
                     underWay.add(chain.call());
                     return chain.proceed(chain.request());
@@ -86,21 +86,21 @@ final class SlackHttp {
                 .build();
     }
 
-    private static Response told(Interceptor.Chain chain, Set<Call> underWay) throws IOException {
+    private static Response detectUnsent(Interceptor.Chain chain, Set<Call> underWay) throws IOException {
         try {
             return chain.proceed(chain.request());
         } catch (IOException e) {
-            throw underWay.contains(chain.call()) ? e : new NeverLeft(e);
+            throw underWay.contains(chain.call()) ? e : new NotSentException(e);
         } finally {
             underWay.remove(chain.call());
         }
     }
 
     /// No connection was established, so Slack has not received the call.
-    static final class NeverLeft extends InterruptedIOException {
+    static final class NotSentException extends InterruptedIOException {
         private static final long serialVersionUID = 1;
 
-        NeverLeft(IOException cause) {
+        NotSentException(IOException cause) {
             super(String.valueOf(cause.getMessage()));
             initCause(cause);
         }

@@ -46,16 +46,16 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
     }
 
     /// Like the other factories, returns empty for ids in an unknown format, to which no reply can be sent.
-    public static Optional<SlackLocation> top(String channel, String ts, String user) {
-        return checked(channel, Kind.TOP, ts, user);
+    public static Optional<SlackLocation> atTopLevel(String channel, String ts, String user) {
+        return tryCreate(channel, Kind.TOP, ts, user);
     }
 
-    public static Optional<SlackLocation> thread(String channel, String root, String user) {
-        return checked(channel, Kind.THREAD, root, user);
+    public static Optional<SlackLocation> inThread(String channel, String root, String user) {
+        return tryCreate(channel, Kind.THREAD, root, user);
     }
 
-    public static Optional<SlackLocation> command(String channel, String id, String user) {
-        return checked(channel, Kind.COMMAND, id, user);
+    public static Optional<SlackLocation> ofCommand(String channel, String id, String user) {
+        return tryCreate(channel, Kind.COMMAND, id, user);
     }
 
     /// Parses a place. Empty if it belongs to another chat or was not written by this class.
@@ -66,32 +66,32 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
         }
         for (var kind : Kind.values()) {
             if (kind.word.equals(parts[0])) {
-                return checked(place.room().substring(ROOM.length()), kind, parts[1], parts[2]);
+                return tryCreate(place.room().substring(ROOM.length()), kind, parts[1], parts[2]);
             }
         }
         return Optional.empty();
     }
 
     /// Returns the channel of a Slack room and ignores the thread. Only the room counts for the approver check.
-    public static Optional<String> channel(Place place) {
+    public static Optional<String> channelOf(Place place) {
         return Optional.of(place.room())
                 .filter(room -> room.startsWith(ROOM))
                 .map(room -> room.substring(ROOM.length()))
                 .filter(id -> CHANNEL.matcher(id).matches());
     }
 
-    public Place place() {
+    public Place toPlace() {
         return new Place(ROOM + channel, kind.word + ":" + at + ":" + user);
     }
 
     /// Returns where to reply: the thread's root, or the message, which becomes one. Empty for a slash command.
-    public Optional<String> root() {
+    public Optional<String> threadRoot() {
         return kind == Kind.COMMAND ? Optional.empty() : Optional.of(at);
     }
 
     /// Returns what this user said here, for the engine. `delivery` is the same if the chat delivers it again.
     public IncomingMessage toIncoming(String text, IncomingMessage.Addressing addressing, String delivery) {
-        return new IncomingMessage(new People.Account(CHAT, user), place(), text, addressing, Optional.of(delivery));
+        return new IncomingMessage(new People.Account(CHAT, user), toPlace(), text, addressing, Optional.of(delivery));
     }
 
     /// Like `toIncoming`, for a slash command or a click, which is always meant for the bot.
@@ -105,7 +105,7 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
         return channel.startsWith("D");
     }
 
-    private static Optional<SlackLocation> checked(String channel, Kind kind, String at, String user) {
+    private static Optional<SlackLocation> tryCreate(String channel, Kind kind, String at, String user) {
         try {
             return Optional.of(new SlackLocation(channel, kind, at, user));
         } catch (IllegalArgumentException _) {

@@ -112,7 +112,7 @@ record Clicks(
             return false;
         }
         var delivery = "view/" + text(view.getId());
-        SlackLocation.thread(form.get().channel(), form.get().root(), text(user.getId()))
+        SlackLocation.inThread(form.get().channel(), form.get().root(), text(user.getId()))
                 .ifPresent(location -> {
                     if (isCurrentCard(form.get())) {
                         handle(location, words, delivery);
@@ -155,7 +155,7 @@ record Clicks(
         return ButtonId.of(text(action.getActionId())).flatMap(button -> {
             var form =
                     new Form(button.commandWord(), text(action.getValue()), text(container.getChannelId()), card, root);
-            return SlackLocation.thread(form.channel(), root, text(user.getId()))
+            return SlackLocation.inThread(form.channel(), root, text(user.getId()))
                     .map(location -> new Click(button, form, location, text(payload.getTriggerId()), delivery));
         });
     }

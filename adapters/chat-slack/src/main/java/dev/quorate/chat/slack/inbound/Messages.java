@@ -95,7 +95,7 @@ record Messages(
         var root = Field.text(event, "thread_ts");
         var ts = Field.text(event, "ts");
         return root.isEmpty() || root.equals(ts)
-                ? SlackLocation.top(Field.text(event, "channel"), ts, Field.text(event, "user"))
-                : SlackLocation.thread(Field.text(event, "channel"), root, Field.text(event, "user"));
+                ? SlackLocation.atTopLevel(Field.text(event, "channel"), ts, Field.text(event, "user"))
+                : SlackLocation.inThread(Field.text(event, "channel"), root, Field.text(event, "user"));
     }
 }

@@ -85,7 +85,7 @@ record RequestRouter(
         var trigger = Objects.requireNonNullElse(command.getTriggerId(), "");
         var user = Objects.requireNonNullElse(command.getUserId(), "");
         var text = IncomingText.typed(Objects.requireNonNullElse(command.getText(), ""), self.user());
-        SlackLocation.command(channel, trigger, user)
+        SlackLocation.ofCommand(channel, trigger, user)
                 .ifPresent(location ->
                         handler.handle(location.toCommand(text.isEmpty() ? "help" : text, "cmd/" + trigger)));
     }

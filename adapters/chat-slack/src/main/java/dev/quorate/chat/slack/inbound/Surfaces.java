@@ -2,8 +2,8 @@ package dev.quorate.chat.slack.inbound;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import dev.quorate.chat.slack.api.SlackClient;
 import dev.quorate.chat.slack.api.SlackLocation;
-import dev.quorate.chat.slack.api.WebApi;
 import dev.quorate.chat.slack.cards.Views;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.chat.Result;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /// Handles what belongs to no card: the message shortcut and its form, command buttons, and the Home tab. Their input
 /// becomes the command that the person could have typed with `/quorate`.
-public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickReplies replies, Clock clock)
+public record Surfaces(SlackClient api, Menus menus, MessageHandler handler, ClickReplies replies, Clock clock)
         implements BiConsumer<BotIdentity, JsonObject> {
     private static final Logger LOG = LoggerFactory.getLogger(Surfaces.class);
     private static final Set<String> IN_FORM = Set.of("cluster", "member", "reason");
@@ -36,8 +36,8 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
         if (!self.mayBeOurs(either(payload, "team")) || !(theirs.isEmpty() || self.mayBeOurs(theirs))) {
             return;
         }
-        api.answerAt(channel, user, at(payload, "response_url"));
-        var location = SlackLocation.command(channel, at(payload, "trigger_id"), user);
+        api.rememberResponseUrl(channel, user, at(payload, "response_url"));
+        var location = SlackLocation.ofCommand(channel, at(payload, "trigger_id"), user);
         switch (at(payload, "type")) {
             case "message_action" ->
                 location.ifPresent(here -> Thread.startVirtualThread(
@@ -58,12 +58,12 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
     }
 
     private void open(SlackLocation location, String message) {
-        var room = location.place().room();
+        var room = location.toPlace().room();
         var members = menus.candidates().apply(Phrase.Kind.MEMBER, room);
         var known = !overview(location.user()).isEmpty();
         if (!known
                 || members.isEmpty()
-                || !(api.open(
+                || !(api.openModal(
                                 location.at(),
                                 Views.ask(
                                         location.channel(),
@@ -89,7 +89,7 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
 
     private void submitted(JsonObject payload, String user) {
         if (at(payload, "view.callback_id").equals(Views.ASK)) {
-            SlackLocation.command(at(payload, "view.private_metadata"), at(payload, "view.id"), user)
+            SlackLocation.ofCommand(at(payload, "view.private_metadata"), at(payload, "view.id"), user)
                     .ifPresent(location -> handle(
                             location,
                             filled(payload, "command") + " " + filled(payload, "member") + " on "
@@ -111,7 +111,7 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
     }
 
     private void home(String user) {
-        var result = api.publish(user, Views.home(overview(user), clock.now()));
+        var result = api.publishHome(user, Views.home(overview(user), clock.now()));
         if (!(result instanceof Result.Done)) {
             LOG.warn("Slack did not take the Home tab: {}", result);
         }

@@ -22,7 +22,7 @@ final class SlackLocationTest {
                 .get()
                 .extracting(SlackLocation::kind)
                 .isEqualTo(kind);
-        assertThat(SlackLocation.of(place)).map(SlackLocation::place).contains(place);
+        assertThat(SlackLocation.of(place)).map(SlackLocation::toPlace).contains(place);
     }
 
     @ParameterizedTest
@@ -64,23 +64,23 @@ final class SlackLocationTest {
 
     @Test
     void answers_go_below_a_message_and_nowhere_in_particular_after_a_command() {
-        assertThat(SlackLocation.top("C024BE91L", "1.2", "U024BE7LH")
+        assertThat(SlackLocation.atTopLevel("C024BE91L", "1.2", "U024BE7LH")
                         .orElseThrow()
-                        .root())
+                        .threadRoot())
                 .contains("1.2");
-        assertThat(SlackLocation.thread("C024BE91L", "1.2", "U024BE7LH")
+        assertThat(SlackLocation.inThread("C024BE91L", "1.2", "U024BE7LH")
                         .orElseThrow()
-                        .root())
+                        .threadRoot())
                 .contains("1.2");
-        assertThat(SlackLocation.command("C024BE91L", "1.2", "U024BE7LH")
+        assertThat(SlackLocation.ofCommand("C024BE91L", "1.2", "U024BE7LH")
                         .orElseThrow()
-                        .root())
+                        .threadRoot())
                 .isEmpty();
-        assertThat(SlackLocation.top("D024BE91L", "1.2", "U024BE7LH")
+        assertThat(SlackLocation.atTopLevel("D024BE91L", "1.2", "U024BE7LH")
                         .orElseThrow()
                         .isDirect())
                 .isTrue();
-        assertThat(SlackLocation.top("C024BE91L", "1.2", "U024BE7LH")
+        assertThat(SlackLocation.atTopLevel("C024BE91L", "1.2", "U024BE7LH")
                         .orElseThrow()
                         .isDirect())
                 .isFalse();

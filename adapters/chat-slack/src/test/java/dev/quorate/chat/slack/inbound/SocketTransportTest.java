@@ -72,9 +72,9 @@ final class SocketTransportTest {
         assertThat(listener.heard()).singleElement().satisfies(incoming -> {
             assertThat(incoming.text()).isEqualTo("replace member 10.0.1.2 because disk & <fan> died");
             assertThat(incoming.place())
-                    .isEqualTo(SlackLocation.top(ROOM, ts, alice.id())
+                    .isEqualTo(SlackLocation.atTopLevel(ROOM, ts, alice.id())
                             .orElseThrow()
-                            .place());
+                            .toPlace());
             assertThat(incoming.account().toString()).isEqualTo("slack:" + alice.id());
             assertThat(incoming.manner()).isEqualTo(Addressing.ADDRESSED);
             assertThat(incoming.delivery()).get().asString().startsWith("Ev");
@@ -98,9 +98,9 @@ final class SocketTransportTest {
                         org.assertj.core.groups.Tuple.tuple("health", Addressing.ADDRESSED));
         assertThat(listener.heard())
                 .extracting(IncomingMessage::place)
-                .containsOnly(SlackLocation.thread(ROOM, CARD, alice.id())
+                .containsOnly(SlackLocation.inThread(ROOM, CARD, alice.id())
                         .orElseThrow()
-                        .place());
+                        .toPlace());
         assertNothingForbidden();
     }
 
@@ -185,9 +185,9 @@ final class SocketTransportTest {
         assertThat(listener.heard()).singleElement().satisfies(incoming -> {
             assertThat(incoming.text()).isEqualTo("approve " + DIGEST);
             assertThat(incoming.place())
-                    .isEqualTo(SlackLocation.thread(ROOM, CARD, alice.id())
+                    .isEqualTo(SlackLocation.inThread(ROOM, CARD, alice.id())
                             .orElseThrow()
-                            .place());
+                            .toPlace());
         });
         assertThat(listener.asides()).contains("show " + DIGEST + " to " + alice.id());
         assertThat(listener.asides())

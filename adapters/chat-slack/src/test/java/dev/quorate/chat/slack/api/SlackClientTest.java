@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class WebApiTest {
+final class SlackClientTest {
     private static final ChatClient.Post<Message> POST = new ChatClient.Post<>(
             "C024BE91L",
             Optional.of("1712345678.000100"),
@@ -44,13 +44,14 @@ final class WebApiTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final WireMockServer server =
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
-    private WebApi api = new WebApi("http://127.0.0.1:1/api/", new Token("unset"), Network.ofJava(), clock);
+    private SlackClient api =
+            new SlackClient("http://127.0.0.1:1/api/", new SlackToken("unset"), Network.ofJava(), clock);
 
     @BeforeEach
     void start() {
         server.start();
-        api = new WebApi(
-                "http://127.0.0.1:" + server.port() + "/api/", new Token("the-token"), Network.ofJava(), clock);
+        api = new SlackClient(
+                "http://127.0.0.1:" + server.port() + "/api/", new SlackToken("the-token"), Network.ofJava(), clock);
     }
 
     @AfterEach
@@ -237,7 +238,7 @@ final class WebApiTest {
 
     @Test
     void a_token_shows_itself_to_no_log() {
-        assertThat(new Token("xoxb-secret").toString()).doesNotContain("secret");
+        assertThat(new SlackToken("xoxb-secret").toString()).doesNotContain("secret");
     }
 
     private void answers(String method, ResponseDefinitionBuilder answer) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class SetupCheckTest {
+final class SlackSetupCheckTest {
     private FakeSlack slack;
 
     @BeforeEach
@@ -52,7 +52,8 @@ final class SetupCheckTest {
     }
 
     private List<String> examined(List<String> rooms) {
-        return SetupCheck.of(slack.apiUrl(), Network.ofJava(), new Token(FakeSlack.BOT_TOKEN), Optional.empty(), rooms)
+        return SlackSetupCheck.run(
+                        slack.apiUrl(), Network.ofJava(), new SlackToken(FakeSlack.BOT_TOKEN), Optional.empty(), rooms)
                 .stream()
                 .map(finding -> finding.grade() + " " + finding.what() + ": " + finding.instead())
                 .toList();

@@ -21,38 +21,38 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Calls Slack's Web API through its synchronous client.
-public final class WebApi implements ChatClient<Message>, AutoCloseable {
-    private static final Duration UNTOLD = Duration.ofSeconds(30);
+public final class SlackClient implements ChatClient<Message>, AutoCloseable {
+    private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(30);
 
     private final SlackHttp slack;
-    private final Token token;
-    private final FileUpload fileUpload;
-    private final MessageReader reader;
-    private final Pauses pauses;
+    private final SlackToken token;
+    private final SlackUploader slackUploader;
+    private final SlackHistory reader;
+    private final RateLimitPauses pauses;
     private final ResponseUrls responses;
 
     /// `apiUrl` is the base of the Web API with its slash, `https://slack.com/api/`.
-    public WebApi(String apiUrl, Token token, Network network, Clock clock) {
+    public SlackClient(String apiUrl, SlackToken token, Network network, Clock clock) {
         slack = new SlackHttp(apiUrl, network);
         this.token = token;
-        fileUpload = new FileUpload(slack.http(), this);
-        reader = new MessageReader(this, clock);
-        pauses = new Pauses(clock);
+        slackUploader = new SlackUploader(slack.http(), this);
+        reader = new SlackHistory(this, clock);
+        pauses = new RateLimitPauses(clock);
         responses = new ResponseUrls(slack.http(), apiUrl, clock);
     }
 
-    public void answerAt(String channel, String user, String url) {
-        responses.keep(channel, user, url);
+    public void rememberResponseUrl(String channel, String user, String url) {
+        responses.remember(channel, user, url);
     }
 
-    public Result<Boolean> open(String trigger, View form) {
+    public Result<Boolean> openModal(String trigger, View form) {
         return call(
                 "views.open",
                 slack -> slack.viewsOpen(request -> request.triggerId(trigger).viewAsString(BlockKit.json(form))),
                 _ -> true);
     }
 
-    public Result<Boolean> publish(String user, View home) {
+    public Result<Boolean> publishHome(String user, View home) {
         return call(
                 "views.publish",
                 slack -> slack.viewsPublish(request -> request.userId(user).viewAsString(BlockKit.json(home))),
@@ -91,7 +91,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
 
     @Override
     public Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, Message message) {
-        if (responses.answer(channel, user, message)) {
+        if (responses.tryReply(channel, user, message)) {
             return new Result.Done<>(true);
         }
         return call(
@@ -114,12 +114,12 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
 
     @Override
     public Result<String> upload(Upload file, FileBody body) {
-        return fileUpload.upload(file, body);
+        return slackUploader.upload(file, body);
     }
 
     @Override
     public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
-        return reader.since(channel, thread, since);
+        return reader.readSince(channel, thread, since);
     }
 
     @Override
@@ -143,28 +143,28 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     }
 
     <A extends SlackApiTextResponse, T> Result<T> call(String name, SlackCall<A> method, Function<A, T> value) {
-        var left = pauses.left(name);
+        var left = pauses.remaining(name);
         if (left.isPositive()) {
             return new Result.Later<>(left);
         }
-        var outcome = called(name, method, value);
+        var outcome = callOnce(name, method, value);
         if (outcome instanceof Result.Later<T>(var pause)) {
             pauses.begin(name, pause);
         }
         return outcome;
     }
 
-    private <A extends SlackApiTextResponse, T> Result<T> called(
+    private <A extends SlackApiTextResponse, T> Result<T> callOnce(
             String name, SlackCall<A> method, Function<A, T> value) {
         try {
             var answer = method.sendWith(methods());
             if (answer.isOk()) {
                 return new Result.Done<>(value.apply(answer));
             }
-            return refused(name, String.valueOf(answer.getError()));
+            return errorToResult(name, String.valueOf(answer.getError()));
         } catch (SlackApiException e) {
-            return status(name, e.getResponse().code(), e.getResponse().header("Retry-After"));
-        } catch (SlackHttp.NeverLeft e) {
+            return statusToResult(name, e.getResponse().code(), e.getResponse().header("Retry-After"));
+        } catch (SlackHttp.NotSentException e) {
             return new Result.Unreached<>(name + ": " + e.getMessage());
         } catch (IOException | RuntimeException e) {
             return new Result.Unknown<>(name + ": " + e.getClass().getSimpleName());
@@ -175,14 +175,14 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
         return slack.sdk().methods(token.secret());
     }
 
-    private <T> Result<T> refused(String name, String error) {
+    private <T> Result<T> errorToResult(String name, String error) {
         return error.equals("ratelimited") || error.equals("rate_limited")
-                ? new Result.Later<>(UNTOLD)
-                : Advice.of(error, name, this::isServed);
+                ? new Result.Later<>(DEFAULT_PAUSE)
+                : SlackErrors.toResult(error, name, this::isSlackAnswering);
     }
 
     /// Checks whether Slack answers us at all, using its simplest call.
-    private boolean isServed() {
+    private boolean isSlackAnswering() {
         try {
             return methods().authTest(request -> request).isOk();
         } catch (IOException | SlackApiException | RuntimeException _) {
@@ -190,18 +190,18 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
         }
     }
 
-    <T> Result<T> status(String name, int status, @Nullable String retryAfter) {
+    <T> Result<T> statusToResult(String name, int status, @Nullable String retryAfter) {
         if (status == 429) {
-            return new Result.Later<>(pause(retryAfter));
+            return new Result.Later<>(parseRetryAfter(retryAfter));
         }
         return status >= 500
                 ? new Result.Unknown<>(name + ": HTTP " + status)
-                : Advice.of("http_" + status, name, this::isServed);
+                : SlackErrors.toResult("http_" + status, name, this::isSlackAnswering);
     }
 
-    static Duration pause(@Nullable String retryAfter) {
+    static Duration parseRetryAfter(@Nullable String retryAfter) {
         return retryAfter != null && retryAfter.matches("[0-9]{1,5}")
                 ? Duration.ofSeconds(Math.max(1, Long.parseLong(retryAfter)))
-                : UNTOLD;
+                : DEFAULT_PAUSE;
     }
 }

@@ -5,26 +5,27 @@ import java.util.function.BooleanSupplier;
 
 /// Turns Slack's error codes into results, with advice on what a person can do. Source: the error tables of each
 /// method on docs.slack.dev.
-final class Advice {
-    private Advice() {}
+final class SlackErrors {
+    private SlackErrors() {}
 
     /// Gives up an outbox entry only for an error known to be about that entry. Any other error may be temporary.
     ///
     /// - `isServed`: whether Slack answers us at all; called only for an unknown error
-    static <T> Result<T> of(String error, String method, BooleanSupplier isServed) {
+    static <T> Result<T> toResult(String error, String method, BooleanSupplier isServed) {
         return switch (error) {
-            case "not_in_channel" -> channel(error, "Invite the bot: /invite it in that channel.");
+            case "not_in_channel" -> channelRefusal(error, "Invite the bot: /invite it in that channel.");
             case "channel_not_found" ->
-                channel(
+                channelRefusal(
                         error,
                         "The bot cannot see that channel: check its id in the configuration, or invite the bot.");
-            case "is_archived" -> channel(error, "The channel is archived: unarchive it, or bind another room.");
+            case "is_archived" -> channelRefusal(error, "The channel is archived: unarchive it, or bind another room.");
             case "restricted_action", "restricted_action_read_only_channel", "restricted_action_thread_only_channel" ->
-                channel(error, "A workspace setting keeps the bot from posting there: ask a workspace admin.");
+                channelRefusal(error, "A workspace setting keeps the bot from posting there: ask a workspace admin.");
             case "invalid_auth", "not_authed", "token_revoked", "token_expired", "account_inactive" ->
-                account(error, "Slack does not take the bot token: reinstall the app and replace the token file.");
+                accountRefusal(
+                        error, "Slack does not take the bot token: reinstall the app and replace the token file.");
             case "missing_scope", "no_permission", "not_allowed_token_type" ->
-                account(
+                accountRefusal(
                         error,
                         "The app lacks a scope for " + method
                                 + ": reinstall it from the manifest, and run `quorate check`.");
@@ -34,7 +35,7 @@ final class Advice {
                     "team_access_not_granted",
                     "two_factor_setup_required",
                     "message_limit_exceeded" ->
-                account(error, "The workspace does not let the bot post: ask an administrator of Slack.");
+                accountRefusal(error, "The workspace does not let the bot post: ask an administrator of Slack.");
             case "msg_too_long",
                     "msg_blocks_too_long",
                     "invalid_blocks",
@@ -45,7 +46,7 @@ final class Advice {
                     "cant_update_message",
                     "edit_window_closed",
                     "update_failed",
-                    "http_413" -> message(error, "Slack does not take the message as it was laid out.");
+                    "http_413" -> messageRefusal(error, "Slack does not take the message as it was laid out.");
             case "message_not_found", "thread_not_found" ->
                 new Result.Refused<>(error, "Somebody deleted the message it belongs to.", Result.Scope.THREAD);
             case "restricted_action_thread_locked", "cannot_reply_to_message" ->
@@ -56,19 +57,19 @@ final class Advice {
                 isServed.getAsBoolean()
                         ? new Result.Refused<>(
                                 error, "See the errors of " + method + " on docs.slack.dev.", Result.Scope.UNCLEAR)
-                        : account(error, "Slack or a proxy refuses every call. Run `quorate check`.");
+                        : accountRefusal(error, "Slack or a proxy refuses every call. Run `quorate check`.");
         };
     }
 
-    private static <T> Result<T> channel(String error, String whatToDo) {
+    private static <T> Result<T> channelRefusal(String error, String whatToDo) {
         return new Result.Refused<>(error, whatToDo, Result.Scope.CHANNEL);
     }
 
-    private static <T> Result<T> account(String error, String whatToDo) {
+    private static <T> Result<T> accountRefusal(String error, String whatToDo) {
         return new Result.Refused<>(error, whatToDo, Result.Scope.ACCOUNT);
     }
 
-    private static <T> Result<T> message(String error, String whatToDo) {
+    private static <T> Result<T> messageRefusal(String error, String whatToDo) {
         return new Result.Refused<>(error, whatToDo, Result.Scope.MESSAGE);
     }
 }

@@ -16,7 +16,7 @@ import okio.Okio;
 
 /// Uploads a file in three calls: get a URL, send the bytes there, post the message. Nothing is visible before the
 /// last call, so an upload that fails earlier can be restarted.
-record FileUpload(OkHttpClient http, WebApi api) {
+record SlackUploader(OkHttpClient http, SlackClient api) {
     private static final MediaType BYTES = MediaType.get("application/octet-stream");
 
     /// The slowest upload rate that we wait for, in bytes a second.
@@ -29,27 +29,27 @@ record FileUpload(OkHttpClient http, WebApi api) {
                         .length(Math.toIntExact(body.length()))
                         .altTxt(file.altText().isEmpty() ? null : file.altText())),
                 answer -> answer);
-        return unknownToUnreached(address).flatMap(to -> sent(file, to, body));
+        return unknownToUnreached(address).flatMap(to -> sendBytes(file, to, body));
     }
 
     /// Sends the bytes to the URL exactly as given. The URL is itself a secret, and no token is sent to it.
-    private Result<String> sent(ChatClient.Upload file, FilesGetUploadURLExternalResponse to, FileBody body) {
+    private Result<String> sendBytes(ChatClient.Upload file, FilesGetUploadURLExternalResponse to, FileBody body) {
         var request = new Request.Builder()
                 .url(to.getUploadUrl())
-                .post(streamed(body))
+                .post(streamingBody(body))
                 .build();
         var most = SlackHttp.CALL.plusSeconds(body.length() / SLOWEST);
         var client = http.newBuilder().callTimeout(most).build();
         try (var answer = client.newCall(request).execute()) {
             return answer.isSuccessful()
-                    ? completed(file, to.getFileId())
-                    : unknownToUnreached(api.status("upload", answer.code(), answer.header("Retry-After")));
+                    ? completeUpload(file, to.getFileId())
+                    : unknownToUnreached(api.statusToResult("upload", answer.code(), answer.header("Retry-After")));
         } catch (IOException e) {
             return new Result.Unreached<>("upload: " + e.getClass().getSimpleName());
         }
     }
 
-    private static RequestBody streamed(FileBody body) {
+    private static RequestBody streamingBody(FileBody body) {
         return new RequestBody() {
             @Override
             public MediaType contentType() {
@@ -75,7 +75,7 @@ record FileUpload(OkHttpClient http, WebApi api) {
         return outcome instanceof Result.Unknown<T>(var why) ? new Result.Unreached<>(why) : outcome;
     }
 
-    private Result<String> completed(ChatClient.Upload file, String id) {
+    private Result<String> completeUpload(ChatClient.Upload file, String id) {
         return api.call(
                 "files.completeUploadExternal",
                 slack -> slack.filesCompleteUploadExternal(request -> request.files(List.of(

@@ -16,47 +16,47 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Reads our own messages back from Slack. Goes by the author, because another app could imitate our metadata.
-final class MessageReader {
+final class SlackHistory {
     private static final int PAGE = 200;
     private static final int PAGES = 25;
     private static final Duration FOR_A_TURN = Duration.ofSeconds(30);
 
-    private final WebApi api;
+    private final SlackClient api;
     private final Clock clock;
-    private final RateLimiter inThreads = SlackDialect.tierThree();
-    private final RateLimiter inChannels = SlackDialect.tierThree();
+    private final RateLimiter inThreads = SlackDialect.newTier3Limiter();
+    private final RateLimiter inChannels = SlackDialect.newTier3Limiter();
     private volatile @Nullable AuthTestResponse self;
 
-    MessageReader(WebApi api, Clock clock) {
+    SlackHistory(SlackClient api, Clock clock) {
         this.api = api;
         this.clock = clock;
     }
 
-    Result<List<ChatClient.OwnMessage>> since(String channel, Optional<String> thread, Instant since) {
+    Result<List<ChatClient.OwnMessage>> readSince(String channel, Optional<String> thread, Instant since) {
         var me = self;
         if (me != null) {
-            return pages(me, channel, thread, since);
+            return readPages(me, channel, thread, since);
         }
         Result<AuthTestResponse> asked =
                 api.call("auth.test", slack -> slack.authTest(request -> request), answer -> answer);
         return asked.flatMap(answer -> {
             self = answer;
-            return pages(answer, channel, thread, since);
+            return readPages(answer, channel, thread, since);
         });
     }
 
-    private Result<List<ChatClient.OwnMessage>> pages(
+    private Result<List<ChatClient.OwnMessage>> readPages(
             AuthTestResponse me, String channel, Optional<String> thread, Instant since) {
         var ours = new ArrayList<ChatClient.OwnMessage>();
         var cursor = "";
         for (var page = 0; page < PAGES; page++) {
-            var outcome = inTurn(channel, thread, since, cursor);
+            var outcome = readPageInTurn(channel, thread, since, cursor);
             if (!(outcome instanceof Result.Done<Page>(var read))) {
                 return outcome.map(_ -> List.of());
             }
             read.messages().stream()
                     .filter(message -> isFrom(me, message))
-                    .map(MessageReader::ours)
+                    .map(SlackHistory::toOwnMessage)
                     .forEach(ours::add);
             cursor = read.next();
             if (cursor.isEmpty()) {
@@ -69,10 +69,10 @@ final class MessageReader {
     private record Page(List<Message> messages, String next) {}
 
     /// Waits for a turn before each page, because Slack's rate limit counts every page.
-    private Result<Page> inTurn(String channel, Optional<String> thread, Instant since, String cursor) {
+    private Result<Page> readPageInTurn(String channel, Optional<String> thread, Instant since, String cursor) {
         try {
             return (thread.isPresent() ? inThreads : inChannels).awaitTurn(clock, FOR_A_TURN)
-                    ? page(channel, thread, since, cursor)
+                    ? readPage(channel, thread, since, cursor)
                     : new Result.Later<>(FOR_A_TURN);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -80,7 +80,7 @@ final class MessageReader {
         }
     }
 
-    private Result<Page> page(String channel, Optional<String> thread, Instant since, String cursor) {
+    private Result<Page> readPage(String channel, Optional<String> thread, Instant since, String cursor) {
         var oldest = since.getEpochSecond() + ".000000";
         var next = cursor.isEmpty() ? null : cursor;
         return thread.isPresent()
@@ -92,7 +92,7 @@ final class MessageReader {
                                 .cursor(next)
                                 .limit(PAGE)
                                 .includeAllMetadata(true)),
-                        answer -> new Page(answer.getMessages(), cursor(answer.getResponseMetadata())))
+                        answer -> new Page(answer.getMessages(), nextCursor(answer.getResponseMetadata())))
                 : api.call(
                         "conversations.history",
                         slack -> slack.conversationsHistory(request -> request.channel(channel)
@@ -100,10 +100,10 @@ final class MessageReader {
                                 .cursor(next)
                                 .limit(PAGE)
                                 .includeAllMetadata(true)),
-                        answer -> new Page(answer.getMessages(), cursor(answer.getResponseMetadata())));
+                        answer -> new Page(answer.getMessages(), nextCursor(answer.getResponseMetadata())));
     }
 
-    private static String cursor(@Nullable ResponseMetadata metadata) {
+    private static String nextCursor(@Nullable ResponseMetadata metadata) {
         return metadata == null || metadata.getNextCursor() == null ? "" : metadata.getNextCursor();
     }
 
@@ -112,8 +112,8 @@ final class MessageReader {
                 || (message.getUser() != null && Objects.equals(me.getUserId(), message.getUser()));
     }
 
-    private static ChatClient.OwnMessage ours(Message message) {
-        var key = Optional.ofNullable(message.getMetadata()).flatMap(KeyMetadata::key);
+    private static ChatClient.OwnMessage toOwnMessage(Message message) {
+        var key = Optional.ofNullable(message.getMetadata()).flatMap(KeyMetadata::readKey);
         var files = message.getFiles() == null ? List.<com.slack.api.model.File>of() : message.getFiles();
         return new ChatClient.OwnMessage(
                 message.getTs(),

@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class PermissionsTest {
+final class SlackScopesTest {
     private static final Path MANIFEST = Path.of("../../deploy/slack-manifest.yaml");
 
     @Test
     void the_manifest_asks_for_what_the_code_uses_and_nothing_else() throws IOException {
         assertThat(below("    bot:", "      - "))
-                .containsExactlyInAnyOrderElementsOf(Permissions.reasons().keySet());
+                .containsExactlyInAnyOrderElementsOf(SlackScopes.usesByScope().keySet());
     }
 
     @Test
@@ -26,13 +26,13 @@ final class PermissionsTest {
                         .dropWhile(line -> !line.equals("    bot:"))
                         .skip(1)
                         .takeWhile(line -> line.startsWith("      - ")))
-                .hasSize(Permissions.reasons().size())
+                .hasSize(SlackScopes.usesByScope().size())
                 .allMatch(line -> line.contains(" # "));
     }
 
     @Test
     void the_events_are_those_that_are_handled() throws IOException {
-        var heard = Permissions.reasons().values().stream()
+        var heard = SlackScopes.usesByScope().values().stream()
                 .flatMap(uses -> uses.stream())
                 .filter(use -> use.startsWith("event "))
                 .map(use -> use.substring("event ".length()))

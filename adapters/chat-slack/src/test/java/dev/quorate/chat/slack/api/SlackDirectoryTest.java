@@ -25,14 +25,14 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-final class DirectoryTest {
+final class SlackDirectoryTest {
     private static final String ALICE = "U024BE7LH";
     private static final String ROOM = "C024BE91L";
     private static final String TS = "1712345678.000100";
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private FakeSlack slack;
-    private Directory directory;
+    private SlackDirectory directory;
 
     @BeforeEach
     void start() throws InterruptedException {
@@ -66,9 +66,9 @@ final class DirectoryTest {
         assertThat(rooms)
                 .allSatisfy(room -> assertThat(directory.refusalFor(
                                 account(ALICE),
-                                SlackLocation.thread(room, TS, ALICE)
+                                SlackLocation.inThread(room, TS, ALICE)
                                         .orElseThrow()
-                                        .place()))
+                                        .toPlace()))
                         .isEmpty());
         assertThat(slack.violations()).isEmpty();
     }
@@ -77,11 +77,11 @@ final class DirectoryTest {
     void a_channel_without_the_bot_is_told_from_one_that_slack_does_not_tell_of() {
         slack.channel("C0AWAY001", ALICE);
         slack.changeRoom("C0AWAY001", room -> set(room, "is_member", false));
-        assertThat(directory.isAbsent("C0AWAY001")).isTrue();
-        assertThat(directory.isAbsent("C0HIDDEN1")).isTrue();
-        assertThat(directory.isAbsent(ROOM)).isFalse();
+        assertThat(directory.isBotAbsent("C0AWAY001")).isTrue();
+        assertThat(directory.isBotAbsent("C0HIDDEN1")).isTrue();
+        assertThat(directory.isBotAbsent(ROOM)).isFalse();
         slack.faults().outage(true);
-        assertThat(directory.isAbsent("C0OTHER01")).isFalse();
+        assertThat(directory.isBotAbsent("C0OTHER01")).isFalse();
     }
 
     private void decides(Shape shape) {
@@ -93,7 +93,9 @@ final class DirectoryTest {
 
         var doubt = directory.refusalFor(
                 account("U0FRESH01"),
-                SlackLocation.thread("C0FRESH01", TS, "U0FRESH01").orElseThrow().place());
+                SlackLocation.inThread("C0FRESH01", TS, "U0FRESH01")
+                        .orElseThrow()
+                        .toPlace());
         slack.changeUser("U0FRESH01", user -> List.copyOf(user.keySet()).forEach(user::remove));
         slack.changeUser("U0FRESH01", user -> set(user, "id", "U0FRESH01", "team_id", FakeSlack.TEAM));
 
@@ -188,7 +190,7 @@ final class DirectoryTest {
     void an_account_that_changed_is_asked_again_at_once() {
         assertThat(doubt()).isEmpty();
         slack.changeUser(ALICE, user -> set(user, "deleted", true));
-        directory.changed(ALICE);
+        directory.invalidateUser(ALICE);
         assertThat(doubt()).isPresent();
     }
 
@@ -228,13 +230,13 @@ final class DirectoryTest {
 
     @Test
     void strangers_to_slack_are_in_doubt() {
-        var here = SlackLocation.thread(ROOM, TS, ALICE).orElseThrow().place();
+        var here = SlackLocation.inThread(ROOM, TS, ALICE).orElseThrow().toPlace();
         assertThat(directory.refusalFor(account("U0NOBODY1"), here)).isPresent();
         assertThat(directory.refusalFor(
                         account(ALICE),
-                        SlackLocation.thread("C0NOWHERE", TS, ALICE)
+                        SlackLocation.inThread("C0NOWHERE", TS, ALICE)
                                 .orElseThrow()
-                                .place()))
+                                .toPlace()))
                 .isPresent();
         assertThat(directory.refusalFor(new People.Account("unix", "alice"), here))
                 .isPresent();
@@ -245,13 +247,13 @@ final class DirectoryTest {
     private Optional<Refusal> doubt() {
         return directory.refusalFor(
                 account(ALICE),
-                SlackLocation.thread(ROOM, TS, ALICE).orElseThrow().place());
+                SlackLocation.inThread(ROOM, TS, ALICE).orElseThrow().toPlace());
     }
 
-    private Directory fresh() {
+    private SlackDirectory fresh() {
         var config = new SlackConfig();
         config.setMethodsEndpointUrlPrefix(slack.apiUrl());
-        return new Directory(Slack.getInstance(config), FakeSlack.BOT_TOKEN, clock);
+        return new SlackDirectory(Slack.getInstance(config), FakeSlack.BOT_TOKEN, clock);
     }
 
     private static People.Account account(String id) {

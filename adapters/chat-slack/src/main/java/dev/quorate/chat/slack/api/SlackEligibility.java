@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 /// Pure checks that refuse accounts and rooms that may not decide, with advice. Refuses a room that other
 /// organizations can see or soon may. In an Enterprise Grid the whole organization counts as ours: the configuration
 /// names approvers by an id that is the same in all workspaces.
-final class AccountEligibility {
+final class SlackEligibility {
     private static final String MEMBER = "Let a full member of this workspace do it.";
     private static final String ROOM =
             "Ask and decide in a channel of this workspace alone, which the configuration names under rooms.";
 
     static final AccountRefusals REFUSALS = new AccountRefusals("Slack", ROOM);
 
-    private AccountEligibility() {}
+    private SlackEligibility() {}
 
-    static Optional<Refusal> about(User user, String id, Directory.Home home) {
+    static Optional<Refusal> checkUser(User user, String id, SlackDirectory.Workspace workspace) {
         if (!id.equals(user.getId())) {
             return refuse("Slack told me of another account than I asked for.", MEMBER);
         }
@@ -34,8 +34,8 @@ final class AccountEligibility {
             return refuse("This Slack account is a program.", MEMBER);
         }
         if (user.isStranger()
-                || !(home.team().equals(user.getTeamId()) || isColleague(user, home))
-                || isForeign(enterprise(user), home)) {
+                || !(workspace.team().equals(user.getTeamId()) || isColleague(user, workspace))
+                || isOtherEnterprise(enterpriseOf(user), workspace)) {
             return refuse("This Slack account belongs to another workspace.", MEMBER);
         }
         if (user.isRestricted() || user.isUltraRestricted()) {
@@ -47,7 +47,7 @@ final class AccountEligibility {
         return Optional.empty();
     }
 
-    static Optional<Refusal> about(Conversation room, String id, Directory.Home home) {
+    static Optional<Refusal> checkRoom(Conversation room, String id, SlackDirectory.Workspace workspace) {
         if (!id.equals(room.getId())) {
             return refuse("Slack told me of another channel than I asked for.", ROOM);
         }
@@ -57,15 +57,15 @@ final class AccountEligibility {
         if (room.isArchived()) {
             return refuse("This channel is archived.", ROOM);
         }
-        if (room.isExtShared() || room.isPendingExtShared() || hasOthers(room.getPendingShared())) {
+        if (room.isExtShared() || room.isPendingExtShared() || hasTeams(room.getPendingShared())) {
             return refuse("This channel is shared with another organization, or about to be.", ROOM);
         }
-        var ofOurGrid = room.isOrgShared() && !home.enterprise().isEmpty();
+        var ofOurGrid = room.isOrgShared() && !workspace.enterprise().isEmpty();
         if (!ofOurGrid && (room.isShared() || room.isOrgShared() || room.isGlobalShared() || room.isOrgDefault())) {
             return refuse("This channel is shared with other workspaces.", ROOM);
         }
-        if (isForeign(Objects.requireNonNullElse(room.getEnterpriseId(), ""), home)
-                || (!ofOurGrid && isElsewhere(room.getContextTeamId(), home))) {
+        if (isOtherEnterprise(Objects.requireNonNullElse(room.getEnterpriseId(), ""), workspace)
+                || (!ofOurGrid && isOtherTeam(room.getContextTeamId(), workspace))) {
             return refuse("This channel belongs to another workspace.", ROOM);
         }
         if (!room.isMember()) {
@@ -75,34 +75,34 @@ final class AccountEligibility {
     }
 
     /// A colleague is in our organization, and still in one of its workspaces.
-    private static boolean isColleague(User user, Directory.Home home) {
+    private static boolean isColleague(User user, SlackDirectory.Workspace workspace) {
         var grid = user.getEnterpriseUser();
         return grid != null
-                && !home.enterprise().isEmpty()
-                && home.enterprise().equals(grid.getEnterpriseId())
-                && hasOthers(grid.getTeams());
+                && !workspace.enterprise().isEmpty()
+                && workspace.enterprise().equals(grid.getEnterpriseId())
+                && hasTeams(grid.getTeams());
     }
 
     private static boolean isSlackbot(User user) {
         return "USLACKBOT".equals(user.getId());
     }
 
-    private static String enterprise(User user) {
+    private static String enterpriseOf(User user) {
         var enterprise = user.getEnterpriseUser();
         return enterprise == null || enterprise.getEnterpriseId() == null
                 ? Objects.requireNonNullElse(user.getEnterpriseId(), "")
                 : enterprise.getEnterpriseId();
     }
 
-    private static boolean isForeign(String enterprise, Directory.Home home) {
-        return !enterprise.isEmpty() && !enterprise.equals(home.enterprise());
+    private static boolean isOtherEnterprise(String enterprise, SlackDirectory.Workspace workspace) {
+        return !enterprise.isEmpty() && !enterprise.equals(workspace.enterprise());
     }
 
-    private static boolean isElsewhere(@Nullable String team, Directory.Home home) {
-        return team != null && !team.isEmpty() && !team.equals(home.team());
+    private static boolean isOtherTeam(@Nullable String team, SlackDirectory.Workspace workspace) {
+        return team != null && !team.isEmpty() && !team.equals(workspace.team());
     }
 
-    private static boolean hasOthers(@Nullable List<String> teams) {
+    private static boolean hasTeams(@Nullable List<String> teams) {
         return teams != null && !teams.isEmpty();
     }
 }

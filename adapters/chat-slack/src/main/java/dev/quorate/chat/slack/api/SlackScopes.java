@@ -7,7 +7,7 @@ import java.util.TreeSet;
 
 /// The scopes that the app needs, for each method that we call and each event that we receive.
 /// deploy/slack-manifest.yaml asks for these and no others.
-public final class Permissions {
+public final class SlackScopes {
     private static final Map<String, Set<String>> NEEDED = Map.ofEntries(
             Map.entry("auth.test", Set.of()),
             Map.entry("views.open", Set.of()),
@@ -27,10 +27,10 @@ public final class Permissions {
             Map.entry("event message.im", Set.of("im:history")),
             Map.entry("event user_change", Set.of("users:read")));
 
-    private Permissions() {}
+    private SlackScopes() {}
 
     /// Scopes of the bot's token, each with what it is needed for.
-    public static Map<String, Set<String>> reasons() {
+    public static Map<String, Set<String>> usesByScope() {
         var reasons = new TreeMap<String, Set<String>>();
         NEEDED.forEach((use, scopes) -> scopes.forEach(
                 scope -> reasons.computeIfAbsent(scope, _ -> new TreeSet<>()).add(use)));
@@ -38,7 +38,7 @@ public final class Permissions {
     }
 
     /// The only scope of the app's own token, which Socket Mode needs.
-    public static String ofAppToken() {
+    public static String appTokenScope() {
         return "connections:write";
     }
 }

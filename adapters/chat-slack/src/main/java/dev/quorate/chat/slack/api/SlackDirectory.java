@@ -27,65 +27,66 @@ import java.util.function.Supplier;
 
 /// Looks up accounts and rooms in Slack. Answers are cached for a minute. A failed lookup causes a refusal and is
 /// never cached.
-public final class Directory {
-    private static final Duration FRESH = Duration.ofSeconds(60);
+public final class SlackDirectory {
+    private static final Duration CACHE_TTL = Duration.ofSeconds(60);
     private static final Duration FOR_AN_ANSWER = Duration.ofSeconds(5);
     /// Slack wants a command acknowledged within three seconds.
     private static final Duration FOR_A_COMMAND = Duration.ofMillis(1_500);
 
-    private static final int MOST = 10_000;
+    private static final int CACHE_SIZE = 10_000;
 
     /// When a hundred rooms vote at once, the last one's turn comes after a minute and a half.
     private static final Duration FOR_A_TURN = Duration.ofMinutes(2);
 
     private final MethodsClient methods;
     private final Clock clock;
-    private final RateLimiter roomLooks;
-    private final Pauses pauses;
+    private final RateLimiter roomLookups;
+    private final RateLimitPauses pauses;
     private final Cache<String, User> users;
     private final Cache<String, Conversation> rooms;
-    private final Cache<String, Home> homes;
+    private final Cache<String, Workspace> homes;
 
     /// The workspace that the bot belongs to; `enterprise` is empty outside Enterprise Grid.
-    record Home(String team, String enterprise) {}
+    record Workspace(String team, String enterprise) {}
 
-    public Directory(Slack slack, String botToken, Clock clock) {
+    public SlackDirectory(Slack slack, String botToken, Clock clock) {
         methods = slack.methods(botToken);
         this.clock = clock;
-        roomLooks = SlackDialect.tierThree();
-        pauses = new Pauses(clock);
-        users = cache(clock, FRESH);
-        rooms = cache(clock, FRESH);
-        homes = cache(clock, FRESH);
+        roomLookups = SlackDialect.newTier3Limiter();
+        pauses = new RateLimitPauses(clock);
+        users = newCache(clock, CACHE_TTL);
+        rooms = newCache(clock, CACHE_TTL);
+        homes = newCache(clock, CACHE_TTL);
     }
 
     /// Returns why this account may not decide in this place at the moment. May take seconds.
     public Optional<Refusal> refusalFor(People.Account account, Place place) {
-        var channel = SlackLocation.channel(place);
+        var channel = SlackLocation.channelOf(place);
         if (channel.isEmpty() || !account.chat().equals(SlackLocation.CHAT)) {
-            return AccountEligibility.REFUSALS.inUnknownRoom();
+            return SlackEligibility.REFUSALS.inUnknownRoom();
         }
         try {
-            var home = home();
-            var user = looked(users, account.id(), () -> user(account.id()));
-            var room = looked(rooms, channel.get(), () -> room(channel.get()));
-            return AccountEligibility.about(user, account.id(), home)
-                    .or(() -> AccountEligibility.about(room, channel.get(), home));
+            var workspace = cachedWorkspace();
+            var user = getOrFetch(users, account.id(), () -> fetchUser(account.id()));
+            var room = getOrFetch(rooms, channel.get(), () -> fetchRoom(channel.get()));
+            return SlackEligibility.checkUser(user, account.id(), workspace)
+                    .or(() -> SlackEligibility.checkRoom(room, channel.get(), workspace));
         } catch (LookupException e) {
-            return AccountEligibility.REFUSALS.afterFailedLookup(e);
+            return SlackEligibility.REFUSALS.afterFailedLookup(e);
         }
     }
 
     /// Returns why this account may not ask for a plan at the moment. Facts about the room arrive with the message.
     public Optional<Refusal> refusalForAsker(People.Account account, Place place) {
-        if (SlackLocation.channel(place).isEmpty() || !account.chat().equals(SlackLocation.CHAT)) {
-            return AccountEligibility.REFUSALS.inUnknownRoom();
+        if (SlackLocation.channelOf(place).isEmpty() || !account.chat().equals(SlackLocation.CHAT)) {
+            return SlackEligibility.REFUSALS.inUnknownRoom();
         }
         try {
-            var home = home();
-            return AccountEligibility.about(looked(users, account.id(), () -> user(account.id())), account.id(), home);
+            var workspace = cachedWorkspace();
+            return SlackEligibility.checkUser(
+                    getOrFetch(users, account.id(), () -> fetchUser(account.id())), account.id(), workspace);
         } catch (LookupException e) {
-            return AccountEligibility.REFUSALS.afterFailedLookup(e);
+            return SlackEligibility.REFUSALS.afterFailedLookup(e);
         }
     }
 
@@ -100,24 +101,24 @@ public final class Directory {
 
     private Optional<Refusal> refusalFor(String channel) {
         try {
-            var home = home();
-            return AccountEligibility.about(looked(rooms, channel, () -> room(channel)), channel, home);
+            var workspace = cachedWorkspace();
+            return SlackEligibility.checkRoom(getOrFetch(rooms, channel, () -> fetchRoom(channel)), channel, workspace);
         } catch (LookupException e) {
-            return AccountEligibility.REFUSALS.afterFailedLookup(e);
+            return SlackEligibility.REFUSALS.afterFailedLookup(e);
         }
     }
 
     /// Checks whether the bot is missing from this channel. Returns false if Slack does not answer before the command
     /// must be acknowledged.
-    public boolean isAbsent(String channel) {
+    public boolean isBotAbsent(String channel) {
         if (channel.isEmpty() || channel.startsWith("D")) {
             return false;
         }
-        var look = new FutureTask<>(
-                () -> !looked(rooms, channel, () -> room(channel)).isMember());
-        Thread.startVirtualThread(look);
+        var lookup = new FutureTask<>(
+                () -> !getOrFetch(rooms, channel, () -> fetchRoom(channel)).isMember());
+        Thread.startVirtualThread(lookup);
         try {
-            return look.get(FOR_A_COMMAND.toMillis(), TimeUnit.MILLISECONDS);
+            return lookup.get(FOR_A_COMMAND.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             return e.getCause() instanceof LookupException no && no.error().equals("channel_not_found");
         } catch (TimeoutException _) {
@@ -129,11 +130,11 @@ public final class Directory {
     }
 
     /// Drops an account from the cache after Slack reported a change.
-    public void changed(String user) {
+    public void invalidateUser(String user) {
         users.invalidate(user);
     }
 
-    private static <T> T looked(Cache<String, T> cache, String key, Supplier<T> asked) {
+    private static <T> T getOrFetch(Cache<String, T> cache, String key, Supplier<T> asked) {
         var known = cache.getIfPresent(key);
         if (known != null) {
             return known;
@@ -143,32 +144,33 @@ public final class Directory {
         return fresh;
     }
 
-    private Home home() {
-        return looked(homes, "", () -> home(answered("auth.test", slack -> slack.authTest(request -> request))));
+    private Workspace cachedWorkspace() {
+        return getOrFetch(
+                homes, "", () -> toWorkspace(callOrThrow("auth.test", slack -> slack.authTest(request -> request))));
     }
 
-    static Home home(AuthTestResponse answer) {
-        return new Home(
+    static Workspace toWorkspace(AuthTestResponse answer) {
+        return new Workspace(
                 Objects.requireNonNullElse(answer.getTeamId(), ""),
                 Objects.requireNonNullElse(answer.getEnterpriseId(), ""));
     }
 
-    private User user(String id) {
-        var user = answered("users.info", slack -> slack.usersInfo(request -> request.user(id)))
+    private User fetchUser(String id) {
+        var user = callOrThrow("users.info", slack -> slack.usersInfo(request -> request.user(id)))
                 .getUser();
         return Objects.requireNonNullElseGet(user, User::new);
     }
 
-    private Conversation room(String id) {
+    private Conversation fetchRoom(String id) {
         awaitTurn("conversations.info");
-        var room = answered("conversations.info", slack -> slack.conversationsInfo(request -> request.channel(id)))
+        var room = callOrThrow("conversations.info", slack -> slack.conversationsInfo(request -> request.channel(id)))
                 .getChannel();
         return Objects.requireNonNullElseGet(room, Conversation::new);
     }
 
     private void awaitTurn(String method) {
         try {
-            if (!roomLooks.awaitTurn(clock, FOR_A_TURN)) {
+            if (!roomLookups.awaitTurn(clock, FOR_A_TURN)) {
                 throw new LookupException(method + " was not asked, because too many lookups are waiting");
             }
         } catch (InterruptedException _) {
@@ -179,7 +181,7 @@ public final class Directory {
 
     /// Waits out a short rate limit, because a voter would rather wait a few seconds than vote again.
     private void awaitPause(String method) {
-        var left = pauses.left(method);
+        var left = pauses.remaining(method);
         if (left.compareTo(FOR_AN_ANSWER) > 0) {
             throw new LookupException(method + " is not to be asked for another " + left.toSeconds() + " s");
         }
@@ -193,7 +195,7 @@ public final class Directory {
         }
     }
 
-    private <R extends SlackApiTextResponse> R answered(String method, SlackCall<R> call) {
+    private <R extends SlackApiTextResponse> R callOrThrow(String method, SlackCall<R> call) {
         awaitPause(method);
         try {
             var answer = call.sendWith(methods);
@@ -204,7 +206,7 @@ public final class Directory {
             return answer;
         } catch (SlackApiException e) {
             if (e.getResponse().code() == 429) {
-                pauses.begin(method, WebApi.pause(e.getResponse().header("Retry-After")));
+                pauses.begin(method, SlackClient.parseRetryAfter(e.getResponse().header("Retry-After")));
             }
             throw new LookupException(
                     method + " was answered " + e.getResponse().code());
@@ -214,9 +216,9 @@ public final class Directory {
     }
 
     /// Entries expire by the given clock, which tests can advance.
-    static <T> Cache<String, T> cache(Clock clock, Duration life) {
+    static <T> Cache<String, T> newCache(Clock clock, Duration life) {
         return Caffeine.newBuilder()
-                .maximumSize(MOST)
+                .maximumSize(CACHE_SIZE)
                 .expireAfterWrite(life)
                 .ticker(() -> clock.elapsed().toNanos())
                 .build();

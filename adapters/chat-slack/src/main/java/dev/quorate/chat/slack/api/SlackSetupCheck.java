@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks the app before the bot runs: its tokens are valid, it has exactly the scopes that we need, and it is in its
 /// rooms. Changes nothing and posts nothing.
-public final class SetupCheck extends ChatSetupCheck {
+public final class SlackSetupCheck extends ChatSetupCheck {
     private static final String SCOPES = "x-oauth-scopes";
 
     private final Slack sdk;
     private final String apiUrl;
-    private final Token botToken;
+    private final SlackToken botToken;
 
-    private SetupCheck(Slack sdk, String apiUrl, Token botToken) {
+    private SlackSetupCheck(Slack sdk, String apiUrl, SlackToken botToken) {
         this.sdk = sdk;
         this.apiUrl = apiUrl;
         this.botToken = botToken;
@@ -36,44 +36,44 @@ public final class SetupCheck extends ChatSetupCheck {
     ///
     /// - `appToken`: with Socket Mode only
     /// - `channels`: the ids of the rooms that clusters are bound to
-    public static List<SetupCheckResult> of(
-            String apiUrl, Network network, Token botToken, Optional<Token> appToken, List<String> channels) {
+    public static List<SetupCheckResult> run(
+            String apiUrl, Network network, SlackToken botToken, Optional<SlackToken> appToken, List<String> channels) {
         var http = new SlackHttp(apiUrl, network);
         try {
-            var check = new SetupCheck(http.sdk(), apiUrl, botToken);
-            appToken.ifPresent(check::appToken);
-            check.botToken(channels);
+            var check = new SlackSetupCheck(http.sdk(), apiUrl, botToken);
+            appToken.ifPresent(check::checkAppToken);
+            check.checkBotToken(channels);
             return check.results();
         } finally {
             http.close();
         }
     }
 
-    private void botToken(List<String> channels) {
-        var us = answered("bot token", botToken, slack -> slack.authTest(request -> request), "");
+    private void checkBotToken(List<String> channels) {
+        var us = tryCall("bot token", botToken, slack -> slack.authTest(request -> request), "");
         us.ifPresent(answer -> {
             reportGood("bot token: we are " + answer.getUser() + " in the workspace " + answer.getTeam());
-            scopes(answer);
+            checkScopes(answer);
             checkRooms(
                     channels,
-                    channel -> room(channel, answer),
+                    channel -> checkRoom(channel, answer),
                     "check by hand that the bot is in the others, and that nobody else is");
         });
     }
 
-    private void appToken(Token appToken) {
-        answered(
+    private void checkAppToken(SlackToken appToken) {
+        tryCall(
                         "app token",
                         appToken,
                         slack -> slack.appsConnectionsOpen(request -> request),
-                        "put an app-level token with the scope " + Permissions.ofAppToken()
+                        "put an app-level token with the scope " + SlackScopes.appTokenScope()
                                 + " into its file (docs/start/slack.md)")
                 .ifPresent(_ -> reportGood("app token: Socket Mode may be used"));
     }
 
-    private void scopes(AuthTestResponse answer) {
-        var granted = granted(answer.getHttpResponseHeaders());
-        var needed = Permissions.reasons();
+    private void checkScopes(AuthTestResponse answer) {
+        var granted = grantedScopes(answer.getHttpResponseHeaders());
+        var needed = SlackScopes.usesByScope();
         if (granted.isEmpty()) {
             reportPoor("scopes: Slack did not say which are granted", "compare them with deploy/slack-manifest.yaml");
             return;
@@ -97,7 +97,7 @@ public final class SetupCheck extends ChatSetupCheck {
         }
     }
 
-    private static Set<String> granted(@Nullable Map<String, List<String>> headers) {
+    private static Set<String> grantedScopes(@Nullable Map<String, List<String>> headers) {
         var granted = new TreeSet<String>();
         if (headers != null) {
             headers.forEach((name, values) -> {
@@ -110,18 +110,18 @@ public final class SetupCheck extends ChatSetupCheck {
         return granted;
     }
 
-    private void room(String channel, AuthTestResponse us) {
-        var home = Directory.home(us);
-        answered("room " + channel, botToken, slack -> slack.conversationsInfo(request -> request.channel(channel)), "")
-                .ifPresent(answer -> AccountEligibility.about(answer.getChannel(), channel, home)
+    private void checkRoom(String channel, AuthTestResponse us) {
+        var workspace = SlackDirectory.toWorkspace(us);
+        tryCall("room " + channel, botToken, slack -> slack.conversationsInfo(request -> request.channel(channel)), "")
+                .ifPresent(answer -> SlackEligibility.checkRoom(answer.getChannel(), channel, workspace)
                         .ifPresentOrElse(
                                 doubt -> reportBad("room " + channel + ": " + doubt.why(), doubt.instead()),
                                 () -> reportGood("room " + channel + ": I am in #"
                                         + answer.getChannel().getName())));
     }
 
-    private <T extends SlackApiTextResponse> Optional<T> answered(
-            String what, Token token, SlackCall<T> call, String instead) {
+    private <T extends SlackApiTextResponse> Optional<T> tryCall(
+            String what, SlackToken token, SlackCall<T> call, String instead) {
         try {
             var answer = call.sendWith(sdk.methods(token.secret()));
             if (answer.isOk()) {
@@ -129,7 +129,7 @@ public final class SetupCheck extends ChatSetupCheck {
             }
             reportBad(
                     what + ": Slack says " + answer.getError(),
-                    instead.isEmpty() ? advice(answer.getError()) : instead);
+                    instead.isEmpty() ? adviceFor(answer.getError()) : instead);
         } catch (SlackApiException e) {
             reportBad(what + ": Slack answers " + e.getResponse().code(), "try again in a minute");
         } catch (IOException e) {
@@ -145,8 +145,8 @@ public final class SetupCheck extends ChatSetupCheck {
         return Optional.empty();
     }
 
-    private static String advice(String error) {
-        return Advice.<String>of(error, "what the bot does", () -> true)
+    private static String adviceFor(String error) {
+        return SlackErrors.<String>toResult(error, "what the bot does", () -> true)
                         instanceof Result.Refused<String>(_, var whatToDo, _)
                 ? whatToDo
                 : "try again in a minute";

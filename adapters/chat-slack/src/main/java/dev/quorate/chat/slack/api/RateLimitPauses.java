@@ -7,11 +7,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Tracks which methods Slack has rate limited, and for how long. Slack counts a method across the whole workspace, so
 /// a limit reported to one channel's sender applies to all.
-final class Pauses {
+final class RateLimitPauses {
     private final Clock clock;
     private final Map<String, Duration> until = new ConcurrentHashMap<>();
 
-    Pauses(Clock clock) {
+    RateLimitPauses(Clock clock) {
         this.clock = clock;
     }
 
@@ -20,7 +20,7 @@ final class Pauses {
     }
 
     /// Returns the remaining pause, or zero if the method may be called.
-    Duration left(String method) {
+    Duration remaining(String method) {
         var now = clock.elapsed();
         var left = until.getOrDefault(method, now).minus(now);
         return left.isNegative() ? Duration.ZERO : left;
