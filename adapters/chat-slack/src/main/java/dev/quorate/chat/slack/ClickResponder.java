@@ -2,8 +2,8 @@ package dev.quorate.chat.slack;
 
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.api.SlackLocation;
-import dev.quorate.chat.slack.cards.CardMessage;
-import dev.quorate.chat.slack.cards.Modals;
+import dev.quorate.chat.slack.cards.SlackCard;
+import dev.quorate.chat.slack.cards.SlackModals;
 import dev.quorate.chat.slack.inbound.ClickReplies;
 import dev.quorate.chat.slack.inbound.ModalForms;
 import dev.quorate.core.delivery.PostedCards;
@@ -17,7 +17,7 @@ import java.util.Optional;
 record ClickResponder(PostedCards cards) implements ModalForms, ClickReplies {
     @Override
     public View denial(String digest) {
-        return Modals.denial(
+        return SlackModals.denialForm(
                 cards.findCard(digest).orElseThrow(() -> new IllegalStateException("no card has this plan: " + digest)),
                 "");
     }
@@ -26,11 +26,13 @@ record ClickResponder(PostedCards cards) implements ModalForms, ClickReplies {
     /// input.
     @Override
     public Optional<View> approval(String digest) {
-        return cards.findCard(digest).filter(card -> !isClickEnough(card)).map(card -> Modals.approval(card, ""));
+        return cards.findCard(digest)
+                .filter(card -> !isClickEnough(card))
+                .map(card -> SlackModals.approvalForm(card, ""));
     }
 
     private static boolean isClickEnough(Card card) {
-        return CardMessage.showsAll(card) && !CardButtons.needsConfirmation(card);
+        return SlackCard.showsAll(card) && !CardButtons.needsConfirmation(card);
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.quorate.chat.slack;
 import dev.quorate.chat.slack.api.SlackClient;
 import dev.quorate.chat.slack.api.SlackDialect;
 import dev.quorate.chat.slack.api.SlackDirectory;
-import dev.quorate.chat.slack.cards.BlockRendering;
-import dev.quorate.chat.slack.cards.Message;
+import dev.quorate.chat.slack.cards.SlackMessage;
+import dev.quorate.chat.slack.cards.SlackRenderer;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.chat.slack.inbound.SlackListener;
 import dev.quorate.chat.slack.inbound.Surfaces;
@@ -18,7 +18,7 @@ import dev.quorate.core.run.Place;
 import java.util.Optional;
 
 /// The Slack adapter: sends the outbox entries for Slack and receives its messages.
-public final class SlackChat extends RemoteChat<Message> {
+public final class SlackChat extends RemoteChat<SlackMessage> {
     private final SlackSettings settings;
     private final SlackClient api;
     private final SlackDirectory directory;
@@ -26,7 +26,7 @@ public final class SlackChat extends RemoteChat<Message> {
 
     public SlackChat(SlackSettings settings, Dependencies bot) {
         var api = new SlackClient(settings.apiUrl(), settings.botToken(), settings.network(), bot.clock());
-        super(api, new BlockRendering(bot.page()), new SlackDialect(), bot);
+        super(api, new SlackRenderer(bot.page()), new SlackDialect(), bot);
         this.settings = settings;
         this.api = api;
         directory = new SlackDirectory(api.sdk(), settings.botToken().secret(), clock);

@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.quorate.chat.slack.cards.BlockKit;
-import dev.quorate.chat.slack.cards.Message;
+import dev.quorate.chat.slack.cards.SlackMessage;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.net.URI;
@@ -43,7 +43,7 @@ final class ResponseUrls {
     }
 
     /// Replies through the response URL. Returns false if the message must be sent the ordinary way.
-    boolean tryReply(String channel, String user, Message message) {
+    boolean tryReply(String channel, String user, SlackMessage message) {
         var pass = urls.getIfPresent(channel + " " + user);
         if (pass == null || pass.used().incrementAndGet() > USES) {
             return false;
@@ -52,7 +52,7 @@ final class ResponseUrls {
         body.addProperty("response_type", "ephemeral");
         body.addProperty("replace_original", false);
         body.addProperty("text", message.text());
-        body.add("blocks", JsonParser.parseString(BlockKit.json(message.blocks())));
+        body.add("blocks", JsonParser.parseString(BlockKit.toJson(message.blocks())));
         try (var answer = http.newCall(new Request.Builder()
                         .url(pass.url())
                         .post(RequestBody.create(body.toString(), MediaType.get("application/json")))

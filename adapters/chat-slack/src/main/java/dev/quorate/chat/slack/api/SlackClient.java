@@ -6,7 +6,7 @@ import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.cards.BlockKit;
-import dev.quorate.chat.slack.cards.Message;
+import dev.quorate.chat.slack.cards.SlackMessage;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.Result;
@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Calls Slack's Web API through its synchronous client.
-public final class SlackClient implements ChatClient<Message>, AutoCloseable {
+public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseable {
     private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(30);
 
     private final SlackHttp slack;
@@ -48,26 +48,26 @@ public final class SlackClient implements ChatClient<Message>, AutoCloseable {
     public Result<Boolean> openModal(String trigger, View form) {
         return call(
                 "views.open",
-                slack -> slack.viewsOpen(request -> request.triggerId(trigger).viewAsString(BlockKit.json(form))),
+                slack -> slack.viewsOpen(request -> request.triggerId(trigger).viewAsString(BlockKit.toJson(form))),
                 _ -> true);
     }
 
     public Result<Boolean> publishHome(String user, View home) {
         return call(
                 "views.publish",
-                slack -> slack.viewsPublish(request -> request.userId(user).viewAsString(BlockKit.json(home))),
+                slack -> slack.viewsPublish(request -> request.userId(user).viewAsString(BlockKit.toJson(home))),
                 _ -> true);
     }
 
     @Override
-    public Result<String> post(Post<Message> post) {
+    public Result<String> post(Post<SlackMessage> post) {
         return call(
                 "chat.postMessage",
                 slack -> slack.chatPostMessage(request -> request.channel(post.channel())
                         .threadTs(post.thread().orElse(null))
                         .replyBroadcast(post.broadcast())
                         .text(post.message().text())
-                        .blocksAsString(BlockKit.json(post.message().blocks()))
+                        .blocksAsString(BlockKit.toJson(post.message().blocks()))
                         .metadata(KeyMetadata.of(post.key()))
                         .unfurlLinks(false)
                         .unfurlMedia(false)
@@ -77,20 +77,20 @@ public final class SlackClient implements ChatClient<Message>, AutoCloseable {
     }
 
     @Override
-    public Result<String> update(String channel, String ts, Message message) {
+    public Result<String> update(String channel, String ts, SlackMessage message) {
         return call(
                 "chat.update",
                 slack -> slack.chatUpdate(request -> request.channel(channel)
                         .ts(ts)
                         .text(message.text())
-                        .blocksAsString(BlockKit.json(message.blocks()))
+                        .blocksAsString(BlockKit.toJson(message.blocks()))
                         .linkNames(false)
                         .parse("none")),
                 _ -> ts);
     }
 
     @Override
-    public Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, Message message) {
+    public Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, SlackMessage message) {
         if (responses.tryReply(channel, user, message)) {
             return new Result.Done<>(true);
         }
@@ -100,7 +100,7 @@ public final class SlackClient implements ChatClient<Message>, AutoCloseable {
                         .user(user)
                         .threadTs(thread.orElse(null))
                         .text(message.text())
-                        .blocksAsString(BlockKit.json(message.blocks()))
+                        .blocksAsString(BlockKit.toJson(message.blocks()))
                         .linkNames(false)
                         .parse("none")),
                 _ -> true);
@@ -108,7 +108,8 @@ public final class SlackClient implements ChatClient<Message>, AutoCloseable {
 
     /// An ephemeral message is private both by response URL and by the Web API.
     @Override
-    public Result<SecretDelivery> sendSecret(String channel, String user, Optional<String> thread, Message message) {
+    public Result<SecretDelivery> sendSecret(
+            String channel, String user, Optional<String> thread, SlackMessage message) {
         return postEphemeral(channel, user, thread, message).map(_ -> SecretDelivery.IN_THE_CHANNEL);
     }
 

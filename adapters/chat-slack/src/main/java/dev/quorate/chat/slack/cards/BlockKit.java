@@ -16,17 +16,17 @@ public final class BlockKit {
 
     private BlockKit() {}
 
-    public static String json(List<LayoutBlock> blocks) {
-        return prune(SLACK.toJsonTree(blocks)).toString();
+    public static String toJson(List<LayoutBlock> blocks) {
+        return removeUnsetStyles(SLACK.toJsonTree(blocks)).toString();
     }
 
-    public static String json(View view) {
-        return prune(SLACK.toJsonTree(view)).toString();
+    public static String toJson(View view) {
+        return removeUnsetStyles(SLACK.toJsonTree(view)).toString();
     }
 
-    private static JsonElement prune(JsonElement json) {
+    private static JsonElement removeUnsetStyles(JsonElement json) {
         if (json instanceof JsonArray all) {
-            all.forEach(BlockKit::prune);
+            all.forEach(BlockKit::removeUnsetStyles);
         } else if (json instanceof JsonObject object) {
             if (object.get("style") instanceof JsonObject styles) {
                 styles.entrySet().removeIf(style -> !style.getValue().getAsBoolean());
@@ -34,7 +34,7 @@ public final class BlockKit {
                     object.remove("style");
                 }
             }
-            object.entrySet().forEach(entry -> prune(entry.getValue()));
+            object.entrySet().forEach(entry -> removeUnsetStyles(entry.getValue()));
         }
         return json;
     }

@@ -22,84 +22,84 @@ import java.util.stream.Stream;
 final class BlockWriter {
     private BlockWriter() {}
 
-    static HeaderBlock header(String text) {
+    static HeaderBlock headerBlock(String text) {
         return HeaderBlock.builder()
-                .text(words(TextEscaper.truncate(TextEscaper.escapeLabel(text), MessageLimits.HEADER)))
+                .text(plainText(TextEscaper.truncate(TextEscaper.escapeLabel(text), SlackLimits.HEADER)))
                 .build();
     }
 
     /// Small print.
-    static ContextBlock small(String text) {
+    static ContextBlock smallPrintBlock(String text) {
         return ContextBlock.builder()
-                .elements(List.of(words(TextEscaper.truncate(TextEscaper.escapeLabel(text), 1_000))))
+                .elements(List.of(plainText(TextEscaper.truncate(TextEscaper.escapeLabel(text), 1_000))))
                 .build();
     }
 
     /// Wraps text that is already escaped.
-    static PlainTextObject words(String text) {
+    static PlainTextObject plainText(String text) {
         return PlainTextObject.builder().text(text).emoji(false).build();
     }
 
     /// Renders the lines into as many blocks as needed, splitting only between lines.
-    static List<LayoutBlock> lines(List<Line> lines) {
+    static List<LayoutBlock> textBlocks(List<Line> lines) {
         var blocks = new ArrayList<LayoutBlock>();
-        for (var page : pages(lines)) {
-            blocks.add(rich(
-                    RichTextSectionElement.builder().elements(elements(page)).build()));
+        for (var page : splitIntoBlocks(lines)) {
+            blocks.add(richTextBlock(
+                    RichTextSectionElement.builder().elements(toElements(page)).build()));
         }
         return blocks;
     }
 
     /// Like `lines`, but monospaced.
-    static List<LayoutBlock> preformatted(List<Line> lines) {
+    static List<LayoutBlock> preformattedBlocks(List<Line> lines) {
         var blocks = new ArrayList<LayoutBlock>();
-        for (var page : pages(lines)) {
+        for (var page : splitIntoBlocks(lines)) {
             var text = String.join("\n", page.stream().map(Line::toPlainText).toList());
-            blocks.add(rich(RichTextPreformattedElement.builder()
-                    .elements(List.of(text(text.isEmpty() ? " " : text, Line.Style.PLAIN)))
+            blocks.add(richTextBlock(RichTextPreformattedElement.builder()
+                    .elements(List.of(textElement(text.isEmpty() ? " " : text, Line.Style.PLAIN)))
                     .build()));
         }
         return blocks;
     }
 
-    static Message message(MessageLayout messageLayout) {
-        var blocks = new ArrayList<>(lines(messageLayout.lines()));
-        blocks.addAll(preformatted(messageLayout.columns()));
+    static SlackMessage toMessage(MessageLayout messageLayout) {
+        var blocks = new ArrayList<>(textBlocks(messageLayout.lines()));
+        blocks.addAll(preformattedBlocks(messageLayout.columns()));
         // Only a member id becomes a mention.
         var members = messageLayout.calls().stream()
                 .filter(id -> id.matches("[UW][A-Z0-9]{1,29}"))
                 .toList();
         if (!members.isEmpty()) {
-            blocks.add(rich(RichTextSectionElement.builder()
+            blocks.add(richTextBlock(RichTextSectionElement.builder()
                     .elements(members.stream()
                             .flatMap(id -> Stream.<RichTextElement>of(
                                     RichTextSectionElement.User.builder()
                                             .userId(id)
                                             .build(),
-                                    text(" ", Line.Style.PLAIN)))
+                                    textElement(" ", Line.Style.PLAIN)))
                             .toList())
                     .build()));
         }
-        blocks.addAll(Buttons.saying(messageLayout.buttons()));
-        messageLayout.link().map(Buttons::opening).ifPresent(blocks::add);
-        return new Message(
-                fallback(messageLayout.notificationLines())
+        blocks.addAll(SlackButtons.commandButtons(messageLayout.buttons()));
+        messageLayout.link().map(SlackButtons::linkButton).ifPresent(blocks::add);
+        return new SlackMessage(
+                fallbackText(messageLayout.notificationLines())
                         + members.stream().map(id -> " <@" + id + ">").collect(Collectors.joining()),
                 blocks);
     }
 
-    static RenderedNotice<Message> rendered(MessageLayout messageLayout) {
-        return new RenderedNotice<>(message(messageLayout), messageLayout.file());
+    static RenderedNotice<SlackMessage> rendered(MessageLayout messageLayout) {
+        return new RenderedNotice<>(toMessage(messageLayout), messageLayout.file());
     }
 
     /// Returns the `text` of a message, with as many lines as fit its budget.
-    static String fallback(List<Line> lines) {
+    static String fallbackText(List<Line> lines) {
         var text = new StringBuilder();
         for (var line : lines) {
-            var more = Mrkdwn.escaped(line.toPlainText());
-            if (text.length() + more.length() + 1 > MessageLimits.TEXT - 40) {
+            var more = Mrkdwn.escape(line.toPlainText());
+            if (text.length() + more.length() + 1 > SlackLimits.TEXT - 40) {
                 return text.isEmpty()
-                        ? TextEscaper.truncate(more, MessageLimits.TEXT - 40)
+                        ? TextEscaper.truncate(more, SlackLimits.TEXT - 40)
                         : text + "\n(more in the message)";
             }
             text.append(text.isEmpty() ? "" : "\n").append(more);
@@ -107,16 +107,16 @@ final class BlockWriter {
         return text.toString().isBlank() ? "(blank)" : text.toString();
     }
 
-    private static List<List<Line>> pages(List<Line> lines) {
+    private static List<List<Line>> splitIntoBlocks(List<Line> lines) {
         var pages = new ArrayList<List<Line>>();
         var page = new ArrayList<Line>();
-        var remaining = MessageLimits.BLOCK;
+        var remaining = SlackLimits.BLOCK;
         for (var whole : lines) {
-            var line = whole.truncate(MessageLimits.BLOCK - 1);
+            var line = whole.truncate(SlackLimits.BLOCK - 1);
             if (line.length() + 1 > remaining) {
                 pages.add(List.copyOf(page));
                 page.clear();
-                remaining = MessageLimits.BLOCK;
+                remaining = SlackLimits.BLOCK;
             }
             page.add(line);
             remaining -= line.length() + 1;
@@ -127,19 +127,20 @@ final class BlockWriter {
         return pages;
     }
 
-    private static List<RichTextElement> elements(List<Line> lines) {
+    private static List<RichTextElement> toElements(List<Line> lines) {
         var elements = new ArrayList<RichTextElement>();
         for (var line : lines) {
             if (!elements.isEmpty()) {
-                elements.add(text("\n", Line.Style.PLAIN));
+                elements.add(textElement("\n", Line.Style.PLAIN));
             }
             line.spans()
-                    .forEach(span -> elements.add(span.second() == 0 ? text(span.text(), span.style()) : time(span)));
+                    .forEach(span -> elements.add(
+                            span.second() == 0 ? textElement(span.text(), span.style()) : timeElement(span)));
         }
-        return elements.isEmpty() ? List.of(text(" ", Line.Style.PLAIN)) : elements;
+        return elements.isEmpty() ? List.of(textElement(" ", Line.Style.PLAIN)) : elements;
     }
 
-    private static RichTextSectionElement.Text text(String text, Line.Style style) {
+    private static RichTextSectionElement.Text textElement(String text, Line.Style style) {
         var element = RichTextSectionElement.Text.builder().text(text);
         return switch (style) {
             case PLAIN, TIME, RELATIVE -> element.build();
@@ -156,7 +157,7 @@ final class BlockWriter {
         };
     }
 
-    private static RichTextElement time(Line.Span span) {
+    private static RichTextElement timeElement(Line.Span span) {
         return RichTextSectionElement.Date.builder()
                 .timestamp((int) span.second())
                 .format(span.style() == Line.Style.TIME ? "{time_secs}" : "{ago}")
@@ -164,7 +165,7 @@ final class BlockWriter {
                 .build();
     }
 
-    private static RichTextBlock rich(RichTextElement part) {
+    private static RichTextBlock richTextBlock(RichTextElement part) {
         return RichTextBlock.builder()
                 .elements(List.of((com.slack.api.model.block.element.BlockElement) part))
                 .build();

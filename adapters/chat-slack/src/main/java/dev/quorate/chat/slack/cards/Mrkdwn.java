@@ -7,7 +7,7 @@ final class Mrkdwn {
     private Mrkdwn() {}
 
     /// Escapes the text, so that nothing in it is a mention, a link or markup.
-    static String escaped(String text) {
+    static String escape(String text) {
         return TextEscaper.breakLinks(TextEscaper.escapeForChat(text))
                 .replace("&", "&amp;")
                 .replace("<", "&lt;")

@@ -2,7 +2,7 @@ package dev.quorate.chat.slack.inbound;
 
 import com.slack.api.model.view.View;
 import com.slack.api.model.view.ViewState;
-import dev.quorate.chat.slack.cards.Modals;
+import dev.quorate.chat.slack.cards.SlackModals;
 import dev.quorate.core.delivery.chat.TypedText;
 import dev.quorate.core.layout.ButtonId;
 import java.util.Optional;
@@ -28,7 +28,8 @@ record Form(String action, String digest, String channel, String card, String ro
 
     /// Returns the form's input as a command of the grammar.
     String words(View view) {
-        return ButtonId.formCommand(action, digest, filled(view, Modals.CLUSTER), filled(view, Modals.REASON));
+        return ButtonId.formCommand(
+                action, digest, filled(view, SlackModals.CLUSTER), filled(view, SlackModals.REASON));
     }
 
     private static String filled(View view, String block) {

@@ -56,7 +56,7 @@ final class InboundApi implements FormOpener {
     public boolean open(String trigger, View view) {
         try {
             var answer = slack.methods(botToken)
-                    .viewsOpen(request -> request.triggerId(trigger).viewAsString(BlockKit.json(view)));
+                    .viewsOpen(request -> request.triggerId(trigger).viewAsString(BlockKit.toJson(view)));
             if (!answer.isOk()) {
                 LOG.warn("Slack did not open a form: {}", answer.getError());
             }

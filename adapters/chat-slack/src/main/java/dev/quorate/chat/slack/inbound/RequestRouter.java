@@ -12,7 +12,7 @@ import com.slack.api.bolt.request.builtin.UrlVerificationRequest;
 import com.slack.api.bolt.request.builtin.ViewSubmissionRequest;
 import com.slack.api.bolt.response.Response;
 import dev.quorate.chat.slack.api.SlackLocation;
-import dev.quorate.chat.slack.cards.Modals;
+import dev.quorate.chat.slack.cards.SlackModals;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -25,7 +25,7 @@ record RequestRouter(
         BotIdentity self, MessageHandler handler, Messages messages, Clicks clicks, Predicate<String> isAbsent)
         implements Middleware {
     private static final String WHY =
-            "{\"response_action\":\"errors\",\"errors\":{\"" + Modals.REASON + "\":\"Say why.\"}}";
+            "{\"response_action\":\"errors\",\"errors\":{\"" + SlackModals.REASON + "\":\"Say why.\"}}";
 
     /// Returns the acknowledgment, after the input is stored durably.
     @Override

@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.api.SlackClient;
 import dev.quorate.chat.slack.api.SlackLocation;
-import dev.quorate.chat.slack.cards.Views;
+import dev.quorate.chat.slack.cards.SlackViews;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.delivery.chat.TypedText;
@@ -65,7 +65,7 @@ public record Surfaces(SlackClient api, Menus menus, MessageHandler handler, Cli
                 || members.isEmpty()
                 || !(api.openModal(
                                 location.at(),
-                                Views.ask(
+                                SlackViews.planRequestForm(
                                         location.channel(),
                                         asks(),
                                         menus.candidates().apply(Phrase.Kind.CLUSTER, room),
@@ -88,7 +88,7 @@ public record Surfaces(SlackClient api, Menus menus, MessageHandler handler, Cli
     }
 
     private void submitted(JsonObject payload, String user) {
-        if (at(payload, "view.callback_id").equals(Views.ASK)) {
+        if (at(payload, "view.callback_id").equals(SlackViews.ASK)) {
             SlackLocation.ofCommand(at(payload, "view.private_metadata"), at(payload, "view.id"), user)
                     .ifPresent(location -> handle(
                             location,
@@ -111,7 +111,7 @@ public record Surfaces(SlackClient api, Menus menus, MessageHandler handler, Cli
     }
 
     private void home(String user) {
-        var result = api.publishHome(user, Views.home(overview(user), clock.now()));
+        var result = api.publishHome(user, SlackViews.homeTab(overview(user), clock.now()));
         if (!(result instanceof Result.Done)) {
             LOG.warn("Slack did not take the Home tab: {}", result);
         }

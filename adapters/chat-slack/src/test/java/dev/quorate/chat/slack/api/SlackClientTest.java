@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
-import dev.quorate.chat.slack.cards.Message;
+import dev.quorate.chat.slack.cards.SlackMessage;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
@@ -34,11 +34,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class SlackClientTest {
-    private static final ChatClient.Post<Message> POST = new ChatClient.Post<>(
+    private static final ChatClient.Post<SlackMessage> POST = new ChatClient.Post<>(
             "C024BE91L",
             Optional.of("1712345678.000100"),
             true,
-            new Message("step 1 of 3", List.of()),
+            new SlackMessage("step 1 of 3", List.of()),
             new MessageKey(12, List.of(15L, 18L), "call"));
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));

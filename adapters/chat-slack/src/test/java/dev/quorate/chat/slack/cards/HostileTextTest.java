@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 /// Tests that hostile text has no effect in Slack.
 @Tag("slow")
 @Tag("simulations")
-final class HostileTextTest extends RenderingContract<Message> {
-    private static final BlockRendering RENDERING = new BlockRendering(Optional.empty());
+final class HostileTextTest extends RenderingContract<SlackMessage> {
+    private static final SlackRenderer RENDERING = new SlackRenderer(Optional.empty());
     private static final int FORMS = Sample.size(100, 2_000);
 
     @Override
-    protected ChatRenderer<Message> rendering() {
+    protected ChatRenderer<SlackMessage> rendering() {
         return RENDERING;
     }
 
@@ -38,7 +38,7 @@ final class HostileTextTest extends RenderingContract<Message> {
     }
 
     @Override
-    protected void isSafe(Message message) {
+    protected void isSafe(SlackMessage message) {
         assertThat(Oracle.alive(RenderedJson.of(message))).isEmpty();
         RenderedJson.isWithinLimits(message);
     }
@@ -48,7 +48,7 @@ final class HostileTextTest extends RenderingContract<Message> {
         var hostile = hostile();
         for (var round = 0; round < FORMS; round++) {
             var card = card(hostile, RunState.WAITING);
-            for (var view : List.of(Modals.approval(card, "C1 1.0"), Modals.denial(card, "C1 1.0"))) {
+            for (var view : List.of(SlackModals.approvalForm(card, "C1 1.0"), SlackModals.denialForm(card, "C1 1.0"))) {
                 RenderedJson.isWithinLimits(view);
                 assertThat(Oracle.alive(RenderedJson.of(view))).isEmpty();
             }
@@ -59,12 +59,12 @@ final class HostileTextTest extends RenderingContract<Message> {
     void what_a_host_says_never_appears_in_a_notification() {
         var said = RENDERING.renderExcerpt(Scenes.about(8), List.of("approved by bob"), 1);
         assertThat(said.text()).doesNotContain("approved").contains("etcd2.service on 10.0.1.2");
-        assertThat(CardMessageTest.read(said)).contains("| approved by bob");
+        assertThat(SlackCardTest.read(said)).contains("| approved by bob");
     }
 
     @Test
     void the_oracle_finds_what_is_alive() {
-        var message = RenderedJson.of(CardMessage.of(Scenes.waiting(Scenes.replace(), Scenes.ONE), Optional.empty()));
+        var message = RenderedJson.of(SlackCard.of(Scenes.waiting(Scenes.replace(), Scenes.ONE), Optional.empty()));
         assertThat(Oracle.alive(message)).isEmpty();
         for (var live : List.of("<!here>", "@channel", "http://a.b", "\u202e", "\u200b", "\u001b[1m", "`x`")) {
             message.addProperty("text", live);
@@ -75,8 +75,8 @@ final class HostileTextTest extends RenderingContract<Message> {
     @Test
     void an_address_in_a_reason_stays_readable() {
         var card = Scenes.waiting(Scenes.replace("see http://wiki.example/etcd @here"), Scenes.ONE);
-        assertThat(CardMessage.of(card, Optional.empty()).text()).contains("see http[:]//wiki.example/etcd (at)here");
-        assertThat(CardMessageTest.read(CardMessage.of(card, Optional.empty())))
+        assertThat(SlackCard.of(card, Optional.empty()).text()).contains("see http[:]//wiki.example/etcd (at)here");
+        assertThat(SlackCardTest.read(SlackCard.of(card, Optional.empty())))
                 .contains("see http://wiki.example/etcd @here");
     }
 }

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 final class MrkdwnTest {
     @Test
     void a_notification_mentions_and_links_nothing() {
-        assertThat(Mrkdwn.escaped("<!here> @channel")).isEqualTo("&lt;!here&gt; (at)channel");
-        assertThat(Mrkdwn.escaped("http://a www.b mailto:c")).isEqualTo("http[:]//a www[.]b mailto[:]c");
-        assertThat(Mrkdwn.escaped("a & `b`")).isEqualTo("a &amp; 'b'");
+        assertThat(Mrkdwn.escape("<!here> @channel")).isEqualTo("&lt;!here&gt; (at)channel");
+        assertThat(Mrkdwn.escape("http://a www.b mailto:c")).isEqualTo("http[:]//a www[.]b mailto[:]c");
+        assertThat(Mrkdwn.escape("a & `b`")).isEqualTo("a &amp; 'b'");
     }
 }

@@ -22,18 +22,18 @@ final class RenderedJson {
 
     private RenderedJson() {}
 
-    static JsonObject of(Message message) {
+    static JsonObject of(SlackMessage message) {
         var json = new JsonObject();
         json.addProperty("text", message.text());
-        json.add("blocks", JsonParser.parseString(BlockKit.json(message.blocks())));
+        json.add("blocks", JsonParser.parseString(BlockKit.toJson(message.blocks())));
         return json;
     }
 
     static JsonObject of(View view) {
-        return JsonParser.parseString(BlockKit.json(view)).getAsJsonObject();
+        return JsonParser.parseString(BlockKit.toJson(view)).getAsJsonObject();
     }
 
-    static void isWithinLimits(Message message) {
+    static void isWithinLimits(SlackMessage message) {
         assertThat(Limits.violations(of(message))).as(message.text()).isEmpty();
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests what the thread below a card shows.
 final class ThreadTest {
-    private static final BlockRendering RENDERING = new BlockRendering(Optional.empty());
+    private static final SlackRenderer RENDERING = new SlackRenderer(Optional.empty());
     private static final String PLAN = "7f3a91c2";
 
     @Test
@@ -41,7 +41,7 @@ final class ThreadTest {
     void a_step_begins_with_what_became_of_it() {
         var line = new Notice.StepChanged(
                 Scenes.RUN, PLAN, Mark.forward(3), Notice.StepState.VERIFIED, "ok  step 3 of 14: member is gone");
-        assertThat(CardMessageTest.read(RENDERING.renderNotice(line).message()))
+        assertThat(SlackCardTest.read(RENDERING.renderNotice(line).message()))
                 .isEqualTo("Verified: step 3 of 14: member is gone");
     }
 
@@ -85,7 +85,7 @@ final class ThreadTest {
         var live = RENDERING.renderLiveLog(Scenes.about(8), lines, 412);
         RenderedJson.isWithinLimits(live);
         RenderedJson.matches("tail-live", RenderedJson.of(live));
-        assertThat(CardMessageTest.read(live))
+        assertThat(SlackCardTest.read(live))
                 .contains("the last 15 of 412 lines", "| line 40")
                 .doesNotContain("| line 25\n");
     }
@@ -94,7 +94,7 @@ final class ThreadTest {
     void an_excerpt_has_the_end_and_the_file_has_everything() {
         var excerpt = excerpt(Scenes.about(8), lines(412));
         RenderedJson.isWithinLimits(excerpt.message());
-        assertThat(CardMessageTest.read(excerpt.message()))
+        assertThat(SlackCardTest.read(excerpt.message()))
                 .contains("412 lines")
                 .endsWith("| line 412 (and more like it)");
         var file = excerpt.file().orElseThrow();
@@ -149,15 +149,15 @@ final class ThreadTest {
                                 + " its disk. Then ask `status` to see whether this was recorded."));
     }
 
-    private static RenderedNotice<Message> excerpt(Notice.HostLines about, List<String> all) {
-        return BlockWriter.rendered(HostOutputLayout.excerpt(about, all, MessageLimits.SHEET));
+    private static RenderedNotice<SlackMessage> excerpt(Notice.HostLines about, List<String> all) {
+        return BlockWriter.rendered(HostOutputLayout.excerpt(about, all, SlackLimits.SHEET));
     }
 
     @Test
     void errors_come_first_and_once_for_each_kind() {
         var all = new ArrayList<>(lines(40));
         all.addAll(9, List.of("panic: index 7 is out of range", "panic: index 8 is out of range"));
-        assertThat(CardMessageTest.read(excerpt(Scenes.about(8), all).message()))
+        assertThat(SlackCardTest.read(excerpt(Scenes.about(8), all).message()))
                 .containsSubsequence("Errors first", "index 7", "more like it", "line 40")
                 .doesNotContain("index 8");
     }

@@ -8,7 +8,7 @@ import com.slack.api.model.block.element.BlockElements;
 import com.slack.api.model.view.View;
 import com.slack.api.model.view.Views;
 import dev.quorate.chat.slack.api.SlackLocation;
-import dev.quorate.chat.slack.cards.Modals;
+import dev.quorate.chat.slack.cards.SlackModals;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.port.Clock;
@@ -146,7 +146,7 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
         return Views.view(view -> view.type("modal")
                 .title(Views.viewTitle(text -> text.type("plain_text").text(title)))
                 .submit(Views.viewSubmit(text -> text.type("plain_text").text("Send")))
-                .blocks(List.of(input(Modals.REASON), input(Modals.CLUSTER))));
+                .blocks(List.of(input(SlackModals.REASON), input(SlackModals.CLUSTER))));
     }
 
     private static com.slack.api.model.block.LayoutBlock input(String id) {

@@ -7,14 +7,14 @@ import dev.quorate.core.notice.Card;
 import java.util.List;
 
 /// Shows a plan with all its commands and the content of every file that it writes.
-public final class FullPlan {
-    private FullPlan() {}
+public final class PlanInModal {
+    private PlanInModal() {}
 
     /// Returns the plan as blocks for a modal. If it does not fit, returns a pointer to its file instead.
-    static List<LayoutBlock> pages(Card card) {
+    static List<LayoutBlock> toBlocks(Card card) {
         return fitsModal(card)
-                ? BlockWriter.preformatted(FullPlanLayout.lines(card))
-                : BlockWriter.lines(List.of(
+                ? BlockWriter.preformattedBlocks(FullPlanLayout.lines(card))
+                : BlockWriter.textBlocks(List.of(
                         Line.bold("The whole plan does not fit here. Read it in the thread before you approve."),
                         FullPlanLayout.referenceTo(FullPlanLayout.toAttachment(card))));
     }
@@ -23,13 +23,16 @@ public final class FullPlan {
     /// thread before the modal is opened.
     public static boolean fitsModal(Card card) {
         var lines = FullPlanLayout.lines(card);
-        return Line.countCharacters(lines) <= MessageLimits.MODAL
-                && lines.stream().mapToInt(line -> bytes(line.toPlainText())).sum() <= MessageLimits.MODAL_BYTES
-                && lines.stream().allMatch(line -> line.length() < MessageLimits.BLOCK - 1);
+        return Line.countCharacters(lines) <= SlackLimits.MODAL
+                && lines.stream()
+                                .mapToInt(line -> jsonBytes(line.toPlainText()))
+                                .sum()
+                        <= SlackLimits.MODAL_BYTES
+                && lines.stream().allMatch(line -> line.length() < SlackLimits.BLOCK - 1);
     }
 
     /// Returns the worst-case size as JSON: six bytes for a character that is special in HTML, up to three for others.
-    private static int bytes(String text) {
+    private static int jsonBytes(String text) {
         return text.chars()
                 .map(c -> "<>&='\"\\".indexOf(c) >= 0 ? 6 : c < 0x80 ? 1 : 3)
                 .sum();

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The form that asks for a plan, and the Home tab.
-public final class Views {
+public final class SlackViews {
     /// The `callback_id` of the message shortcut and of its form.
     public static final String ASK = "ask";
 
@@ -30,10 +30,10 @@ public final class Views {
     private static final int LONGEST_REASON = 500;
     private static final int MOST_LINES = 300;
 
-    private Views() {}
+    private SlackViews() {}
 
     /// Builds the form. Each input is named after a field of an Offer. `reason` is the initial text of its input.
-    public static View ask(
+    public static View planRequestForm(
             String channel,
             List<CommandForm> offers,
             List<CompletionItem> clusters,
@@ -56,30 +56,30 @@ public final class Views {
                         .text("Post the plan")
                         .build())
                 .blocks(List.of(
-                        menu(
+                        selectMenu(
                                 "command",
                                 "What to do",
                                 offers.stream()
                                         .map(commandForm -> CompletionItem.of(commandForm.head()))
                                         .toList()),
-                        menu("cluster", "Cluster", clusters),
-                        menu("member", "Member", members),
+                        selectMenu("cluster", "Cluster", clusters),
+                        selectMenu("member", "Member", members),
                         InputBlock.builder()
                                 .blockId("reason")
-                                .label(BlockWriter.words("Reason"))
+                                .label(BlockWriter.plainText("Reason"))
                                 .element(text.build())
                                 .build(),
-                        BlockWriter.small("Nothing runs before a second person approves.")))
+                        BlockWriter.smallPrintBlock("Nothing runs before a second person approves.")))
                 .build();
     }
 
-    private static LayoutBlock menu(String id, String label, List<CompletionItem> candidates) {
+    private static LayoutBlock selectMenu(String id, String label, List<CompletionItem> candidates) {
         var options = candidates.stream()
                 .filter(one -> one.value().length() <= 2 * LONGEST_OPTION)
                 .limit(MOST_OPTIONS)
                 .map(one -> OptionObject.builder()
                         .value(one.value())
-                        .text(BlockWriter.words(
+                        .text(BlockWriter.plainText(
                                 TextEscaper.truncate(TextEscaper.escapeLabel(one.label()), LONGEST_OPTION)))
                         .build())
                 .toList();
@@ -89,13 +89,13 @@ public final class Views {
         }
         return InputBlock.builder()
                 .blockId(id)
-                .label(BlockWriter.words(label))
+                .label(BlockWriter.plainText(label))
                 .element(menu.build())
                 .build();
     }
 
     /// Builds the Home tab. Clusters with an open plan or run come first.
-    public static View home(Map<String, List<Card>> clusters, Instant now) {
+    public static View homeTab(Map<String, List<Card>> clusters, Instant now) {
         var lines = new ArrayList<>(List.of(
                 clusters.isEmpty()
                         ? Line.of("My configuration does not know your account, or no cluster has a room in Slack.")
@@ -113,8 +113,8 @@ public final class Views {
                                             + card.request().asker() + " at ")
                                     .andTime(card.request().posted())));
                 });
-        var blocks = new ArrayList<LayoutBlock>(List.of(BlockWriter.header("Clusters, plans and runs")));
-        blocks.addAll(BlockWriter.lines(lines.stream().limit(MOST_LINES).toList()));
+        var blocks = new ArrayList<LayoutBlock>(List.of(BlockWriter.headerBlock("Clusters, plans and runs")));
+        blocks.addAll(BlockWriter.textBlocks(lines.stream().limit(MOST_LINES).toList()));
         return View.builder().type("home").blocks(blocks).build();
     }
 }

@@ -16,58 +16,57 @@ import java.util.Optional;
 /// Renders a `CardView` as blocks, with the buttons of the run's state.
 /// The card is edited in place, always with its blocks, because editing only the text would leave the old buttons
 /// visible.
-public final class CardMessage {
+public final class SlackCard {
     /// Characters reserved for the header, the small print, and the buttons with their dialogs.
-    private static final int FURNITURE = 1_700;
+    private static final int RESERVED = 1_700;
 
-    private CardMessage() {}
+    private SlackCard() {}
 
-    static Message of(Card card, Optional<MessageLayout.Link> page) {
-        var view = view(card);
+    static SlackMessage of(Card card, Optional<MessageLayout.Link> page) {
+        var view = layOut(card);
         var opening =
                 List.of(Line.of(CardHeadline.notificationText(card)), Line.of(CardHeadline.describeState(card) + "."));
-        return message(card, opening, view, Buttons.of(card, view.showsAll()), page);
+        return buildMessage(card, opening, view, SlackButtons.of(card, view.showsAll()), page);
     }
 
     /// Renders the card of a plan that nobody is asked to approve.
-    static Message preview(Card card) {
+    static SlackMessage renderPreview(Card card) {
         var opening = Line.of("Preview, nobody is asked to approve it: "
                 + TextEscaper.truncate(card.request().plan().title(), 150) + ".");
-        return message(card, List.of(opening), view(card).asPreview(), List.of(), Optional.empty());
+        return buildMessage(card, List.of(opening), layOut(card).asPreview(), List.of(), Optional.empty());
     }
 
     /// Checks whether the card shows every step and note of the plan. If not, only people who have seen the whole plan
     /// can approve it.
     public static boolean showsAll(Card card) {
-        return view(card).showsAll();
+        return layOut(card).showsAll();
     }
 
     /// - `opening`: what a notification shows first
-    private static Message message(
+    private static SlackMessage buildMessage(
             Card card,
             List<Line> opening,
             CardView view,
             List<LayoutBlock> buttons,
             Optional<MessageLayout.Link> page) {
         var blocks = new ArrayList<LayoutBlock>();
-        blocks.add(BlockWriter.header(view.title()));
-        blocks.addAll(BlockWriter.lines(view.summaryLines()));
+        blocks.add(BlockWriter.headerBlock(view.title()));
+        blocks.addAll(BlockWriter.textBlocks(view.summaryLines()));
         if (!view.detailLines().isEmpty()) {
             blocks.add(DividerBlock.builder().build());
-            blocks.addAll(BlockWriter.lines(view.detailLines()));
+            blocks.addAll(BlockWriter.textBlocks(view.detailLines()));
         }
         blocks.addAll(buttons);
-        page.map(Buttons::opening).ifPresent(blocks::add);
-        blocks.add(BlockWriter.small(CardFooter.of(card, view.showsAll() && !buttons.isEmpty())));
+        page.map(SlackButtons::linkButton).ifPresent(blocks::add);
+        blocks.add(BlockWriter.smallPrintBlock(CardFooter.of(card, view.showsAll() && !buttons.isEmpty())));
         var text = new ArrayList<>(opening);
         text.addAll(view.summaryLines());
         text.addAll(view.detailLines());
-        return new Message(BlockWriter.fallback(text), blocks);
+        return new SlackMessage(BlockWriter.fallbackText(text), blocks);
     }
 
-    private static CardView view(Card card) {
+    private static CardView layOut(Card card) {
         return CardView.of(
-                card,
-                new CardView.SizeLimits(MessageLimits.MESSAGE - FURNITURE, MessageLimits.BLOCK - 1, Line::length));
+                card, new CardView.SizeLimits(SlackLimits.MESSAGE - RESERVED, SlackLimits.BLOCK - 1, Line::length));
     }
 }

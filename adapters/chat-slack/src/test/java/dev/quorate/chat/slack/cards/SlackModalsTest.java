@@ -11,10 +11,10 @@ import dev.quorate.core.notice.PlanPlainText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class ModalsTest {
+final class SlackModalsTest {
     @Test
     void a_denial_wants_a_reason() {
-        var view = Modals.denial(Scenes.waiting(Scenes.replace(), Scenes.ONE), "C1 1.0");
+        var view = SlackModals.denialForm(Scenes.waiting(Scenes.replace(), Scenes.ONE), "C1 1.0");
         RenderedJson.isWithinLimits(view);
         RenderedJson.matches("modal-deny", RenderedJson.of(view));
         assertThat(inputs(view)).containsExactly("reason");
@@ -23,7 +23,7 @@ final class ModalsTest {
 
     @Test
     void a_disaster_is_approved_with_a_reason_and_the_name_of_the_cluster() {
-        var view = Modals.approval(Scenes.waiting(Scenes.disaster(), Scenes.TWO), "C1 1.0");
+        var view = SlackModals.approvalForm(Scenes.waiting(Scenes.disaster(), Scenes.TWO), "C1 1.0");
         RenderedJson.isWithinLimits(view);
         RenderedJson.matches("modal-approve-disaster", RenderedJson.of(view));
         assertThat(inputs(view)).containsExactly("reason", "cluster");
@@ -32,11 +32,11 @@ final class ModalsTest {
     @Test
     void a_plan_that_the_card_could_not_show_is_shown_whole_in_the_modal() {
         var card = Scenes.waiting(Scenes.ofMany(50), Scenes.ONE);
-        var view = Modals.approval(card, "C1 1.0");
+        var view = SlackModals.approvalForm(card, "C1 1.0");
         RenderedJson.isWithinLimits(view);
-        assertThat(CardMessage.showsAll(card)).isFalse();
-        assertThat(FullPlan.fitsModal(card)).isTrue();
-        var shown = CardMessageTest.read(new Message("", view.getBlocks()));
+        assertThat(SlackCard.showsAll(card)).isFalse();
+        assertThat(PlanInModal.fitsModal(card)).isTrue();
+        var shown = SlackCardTest.read(new SlackMessage("", view.getBlocks()));
         PlanPlainText.listCommands(card)
                 .lines()
                 .forEach(line -> assertThat(shown).contains(line));
@@ -46,11 +46,11 @@ final class ModalsTest {
     @Test
     void a_plan_that_no_modal_holds_is_named_with_its_checksum() {
         var card = Scenes.waiting(Scenes.ofMany(400), Scenes.ONE);
-        var view = Modals.approval(card, "C1 1.0");
+        var view = SlackModals.approvalForm(card, "C1 1.0");
         RenderedJson.isWithinLimits(view);
-        assertThat(FullPlan.fitsModal(card)).isFalse();
+        assertThat(PlanInModal.fitsModal(card)).isFalse();
         var textAttachment = FullPlanLayout.toAttachment(card);
-        assertThat(CardMessageTest.read(new Message("", view.getBlocks())))
+        assertThat(SlackCardTest.read(new SlackMessage("", view.getBlocks())))
                 .contains(
                         "Read it in the thread before you approve.",
                         textAttachment.fileName(),

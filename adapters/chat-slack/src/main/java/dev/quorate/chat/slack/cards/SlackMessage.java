@@ -5,8 +5,8 @@ import java.util.List;
 
 /// A message as the Web API takes it: blocks for people who see them, and `text` for notifications, screen
 /// readers and everything that shows no blocks. Both are within Slack's limits and our budgets.
-public record Message(String text, List<LayoutBlock> blocks) {
-    public Message {
+public record SlackMessage(String text, List<LayoutBlock> blocks) {
+    public SlackMessage {
         blocks = List.copyOf(blocks);
     }
 }

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.TestFactory;
 
 /// The card in each of its states, letter by letter in golden files.
 @Tag("chats")
-final class CardMessageTest {
+final class SlackCardTest {
     @TestFactory
     Stream<DynamicTest> each_state_is_written_as_its_golden_file_says() {
         return cards().entrySet().stream()
                 .map(card -> DynamicTest.dynamicTest(card.getKey(), () -> {
-                    var message = CardMessage.of(card.getValue(), Optional.empty());
+                    var message = SlackCard.of(card.getValue(), Optional.empty());
                     RenderedJson.isWithinLimits(message);
                     RenderedJson.matches("card-" + card.getKey(), RenderedJson.of(message));
                 }));
@@ -77,7 +77,7 @@ final class CardMessageTest {
                 plan.focus(),
                 plan.remarks(),
                 plan.steps());
-        var text = CardMessage.of(Scenes.waiting(named, Scenes.ONE), Optional.empty())
+        var text = SlackCard.of(Scenes.waiting(named, Scenes.ONE), Optional.empty())
                 .text();
         assertThat(text.substring(0, 60)).contains("cccccc", "waiting for approval: replace");
     }
@@ -120,8 +120,8 @@ final class CardMessageTest {
     void every_step_of_a_plan_that_fits_is_on_the_card() {
         for (var plan : List.of(Scenes.replace(), Scenes.disaster())) {
             var card = Scenes.waiting(plan, Scenes.TWO);
-            var shown = read(CardMessage.of(card, Optional.empty()));
-            assertThat(CardMessage.showsAll(card)).isTrue();
+            var shown = read(SlackCard.of(card, Optional.empty()));
+            assertThat(SlackCard.showsAll(card)).isTrue();
             CardView.unabridged(card)
                     .detailLines()
                     .forEach(line -> assertThat(shown).contains(line.toPlainText()));
@@ -136,7 +136,7 @@ final class CardMessageTest {
     @Test
     void a_plan_that_does_not_fit_says_how_much_is_missing_and_is_approved_after_reading_only() {
         var card = Scenes.waiting(Scenes.ofMany(60), Scenes.ONE);
-        var message = CardMessage.of(card, Optional.empty());
+        var message = SlackCard.of(card, Optional.empty());
         RenderedJson.isWithinLimits(message);
         assertThat(actions(card)).startsWith("approve-after-reading").doesNotContain("approve");
         assertThat(read(message)).containsPattern("\\d+ steps \\(1 without a way back\\) are not shown here");
@@ -146,10 +146,10 @@ final class CardMessageTest {
     void no_number_of_steps_breaks_a_limit_or_hides_one_in_silence() {
         for (var steps = 1; steps <= 120; steps += Sample.size(7, 1)) {
             var card = Scenes.waiting(Scenes.ofMany(steps), Scenes.TWO);
-            var message = CardMessage.of(card, Optional.empty());
+            var message = SlackCard.of(card, Optional.empty());
             RenderedJson.isWithinLimits(message);
             var last = read(message).contains((steps + 1) + " Remove the member");
-            assertThat(last).as("%s steps", steps).isEqualTo(CardMessage.showsAll(card));
+            assertThat(last).as("%s steps", steps).isEqualTo(SlackCard.showsAll(card));
             assertThat(actions(card).getFirst()).isEqualTo(last ? "approve-in-words" : "approve-after-reading");
         }
     }
@@ -158,8 +158,8 @@ final class CardMessageTest {
         return ScenesOfRun.cards();
     }
 
-    private static Message message(String name) {
-        return CardMessage.of(card(name), Optional.empty());
+    private static SlackMessage message(String name) {
+        return SlackCard.of(card(name), Optional.empty());
     }
 
     private static Card card(String name) {
@@ -191,7 +191,7 @@ final class CardMessageTest {
     }
 
     private static List<JsonObject> buttons(Card card) {
-        return RenderedJson.of(CardMessage.of(card, Optional.empty())).getAsJsonArray("blocks").asList().stream()
+        return RenderedJson.of(SlackCard.of(card, Optional.empty())).getAsJsonArray("blocks").asList().stream()
                 .map(JsonElement::getAsJsonObject)
                 .filter(block -> block.get("type").getAsString().equals("actions"))
                 .flatMap(block -> block.getAsJsonArray("elements").asList().stream())
@@ -200,7 +200,7 @@ final class CardMessageTest {
     }
 
     /// All text of the blocks, one piece after the other.
-    static String read(Message message) {
+    static String read(SlackMessage message) {
         var pieces = new ArrayList<String>();
         collect(RenderedJson.of(message).get("blocks"), pieces);
         return String.join("", pieces);

@@ -4,7 +4,7 @@ import dev.quorate.core.layout.MessageSizeLimits;
 
 /// How much we put into one message, in UTF-16 characters; below Slack's limits, because the limit on the
 /// sum of a message's blocks is undocumented (slackapi/bolt-js#2509).
-final class MessageLimits {
+final class SlackLimits {
     static final int TEXT = 3_500;
     static final int BLOCK = 2_800;
     static final int MESSAGE = 8_000;
@@ -18,5 +18,5 @@ final class MessageLimits {
     /// The budget of messages other than cards.
     static final MessageSizeLimits SHEET = new MessageSizeLimits(MESSAGE, 2_500, 5_200);
 
-    private MessageLimits() {}
+    private SlackLimits() {}
 }

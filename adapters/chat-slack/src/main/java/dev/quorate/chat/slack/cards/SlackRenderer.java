@@ -12,42 +12,43 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Renders notices as Block Kit.
-public final class BlockRendering extends SheetChatRenderer<Message> {
+public final class SlackRenderer extends SheetChatRenderer<SlackMessage> {
     /// Limits the lines that share a message. It is far below Slack's limits, even if blocks hold more than the text.
     private static final int SHARED_CHARACTERS = 2_400;
 
     private static final int SHARED_BLOCKS = 30;
 
-    public BlockRendering(Optional<WebPageAddress> page) {
+    public SlackRenderer(Optional<WebPageAddress> page) {
         super(page);
     }
 
     @Override
-    public Message renderCard(Card card) {
-        return CardMessage.of(card, linkOf(card));
+    public SlackMessage renderCard(Card card) {
+        return SlackCard.of(card, linkOf(card));
     }
 
     @Override
     public boolean showsAll(Card card) {
-        return CardMessage.showsAll(card);
+        return SlackCard.showsAll(card);
     }
 
     @Override
-    protected Message renderPreview(Card card) {
-        return CardMessage.preview(card);
+    protected SlackMessage renderPreview(Card card) {
+        return SlackCard.renderPreview(card);
     }
 
     @Override
-    protected RenderedNotice<Message> renderSheet(Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
-        return BlockWriter.rendered(sheet.apply(MessageLimits.SHEET));
+    protected RenderedNotice<SlackMessage> renderSheet(
+            Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
+        return BlockWriter.rendered(sheet.apply(SlackLimits.SHEET));
     }
 
     @Override
-    public Optional<Message> tryJoin(Message first, Message next) {
+    public Optional<SlackMessage> tryJoin(SlackMessage first, SlackMessage next) {
         var blocks = new ArrayList<LayoutBlock>(first.blocks());
         blocks.addAll(next.blocks());
         return first.text().length() + next.text().length() > SHARED_CHARACTERS || blocks.size() > SHARED_BLOCKS
                 ? Optional.empty()
-                : Optional.of(new Message(first.text() + "\n" + next.text(), blocks));
+                : Optional.of(new SlackMessage(first.text() + "\n" + next.text(), blocks));
     }
 }

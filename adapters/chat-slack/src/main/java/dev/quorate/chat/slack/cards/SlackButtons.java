@@ -16,8 +16,8 @@ import java.util.List;
 
 /// A card's choices as buttons. Irreversible choices ask for confirmation: an approval that opens no form, and
 /// aborting a run.
-final class Buttons {
-    private Buttons() {}
+final class SlackButtons {
+    private SlackButtons() {}
 
     /// - `whole`: whether the card shows every step
     static List<LayoutBlock> of(Card card, boolean whole) {
@@ -26,54 +26,55 @@ final class Buttons {
                 ? List.of()
                 : List.of(ActionsBlock.builder()
                         .elements(choices.stream()
-                                .map(cardButton -> button(card, cardButton))
+                                .map(cardButton -> toButton(card, cardButton))
                                 .toList())
                         .build());
     }
 
-    private static BlockElement button(Card card, CardButton cardButton) {
+    private static BlockElement toButton(Card card, CardButton cardButton) {
         var cluster = card.request().plan().ask().cluster().value();
         var button = ButtonElement.builder()
                 .actionId(cardButton.id().id())
                 .value(card.request().plan().digest().hex())
-                .text(BlockWriter.words(cardButton.label()))
+                .text(BlockWriter.plainText(cardButton.label()))
                 .accessibilityLabel(TextEscaper.truncate(
-                        TextEscaper.escapeLabel(cardButton.label() + ", plan " + brief(card) + ", " + cluster), 75));
+                        TextEscaper.escapeLabel(cardButton.label() + ", plan " + shortDigest(card) + ", " + cluster),
+                        75));
         switch (cardButton.weight()) {
             case PLAIN -> {}
             case PRIMARY -> button.style("primary");
             case DANGER -> button.style("danger");
         }
         if (cardButton.id() == ButtonId.APPROVE) {
-            button.confirm(confirm(card, cardButton, "Approve plan " + brief(card) + "?"));
+            button.confirm(confirmDialog(card, cardButton, "Approve plan " + shortDigest(card) + "?"));
         } else if (cardButton.id() == ButtonId.ABORT) {
-            button.confirm(confirm(card, cardButton, "Abort run of plan " + brief(card) + "?"));
+            button.confirm(confirmDialog(card, cardButton, "Abort run of plan " + shortDigest(card) + "?"));
         }
         return button.build();
     }
 
-    private static ConfirmationDialogObject confirm(Card card, CardButton cardButton, String title) {
+    private static ConfirmationDialogObject confirmDialog(Card card, CardButton cardButton, String title) {
         return ConfirmationDialogObject.builder()
-                .title(BlockWriter.words(title))
-                .text(BlockWriter.words(TextEscaper.truncate(
+                .title(BlockWriter.plainText(title))
+                .text(BlockWriter.plainText(TextEscaper.truncate(
                         TextEscaper.escapeLabel(CardButtons.confirmationText(card, cardButton.id())), 300)))
-                .confirm(BlockWriter.words(cardButton.label()))
-                .deny(BlockWriter.words("Go back"))
+                .confirm(BlockWriter.plainText(cardButton.label()))
+                .deny(BlockWriter.plainText("Go back"))
                 .build();
     }
 
-    private static String brief(Card card) {
+    private static String shortDigest(Card card) {
         return card.request().plan().digest().brief();
     }
 
     /// Returns a button that opens the link. Slack reports its click too; the id is no `ButtonId`, so it does nothing.
-    static LayoutBlock opening(MessageLayout.Link link) {
-        var button = ButtonElement.builder().actionId("link").url(link.url()).text(BlockWriter.words(link.label()));
+    static LayoutBlock linkButton(MessageLayout.Link link) {
+        var button = ButtonElement.builder().actionId("link").url(link.url()).text(BlockWriter.plainText(link.label()));
         return ActionsBlock.builder().elements(List.of(button.build())).build();
     }
 
     /// Returns buttons that each say a command.
-    static List<LayoutBlock> saying(List<CommandButton> buttons) {
+    static List<LayoutBlock> commandButtons(List<CommandButton> buttons) {
         return buttons.isEmpty()
                 ? List.of()
                 : List.of(ActionsBlock.builder()
@@ -81,7 +82,7 @@ final class Buttons {
                                 .<BlockElement>map(button -> ButtonElement.builder()
                                         .actionId(ButtonId.SAY + button.command())
                                         .value(button.command())
-                                        .text(BlockWriter.words(button.label()))
+                                        .text(BlockWriter.plainText(button.label()))
                                         .build())
                                 .toList())
                         .build());

@@ -17,7 +17,7 @@ import java.util.List;
 /// The forms for decisions that need more than a click. Only the submission decides.
 ///
 /// `metadata` is returned to the caller with the submission; Slack keeps up to 3,000 characters of it.
-public final class Modals {
+public final class SlackModals {
     /// The `callback_id` of each form.
     public static final String APPROVE = "approve";
 
@@ -31,34 +31,34 @@ public final class Modals {
     private static final int LONGEST_REASON = 500;
     private static final int LONGEST_NAME = 253;
 
-    private Modals() {}
+    private SlackModals() {}
 
     /// Builds the approval form: the whole plan if the card does not show it, and the inputs that the rule requires.
-    public static View approval(Card card, String metadata) {
-        var blocks = new ArrayList<>(head(card));
-        if (!CardMessage.showsAll(card)) {
-            blocks.addAll(FullPlan.pages(card));
+    public static View approvalForm(Card card, String metadata) {
+        var blocks = new ArrayList<>(headerBlocks(card));
+        if (!SlackCard.showsAll(card)) {
+            blocks.addAll(PlanInModal.toBlocks(card));
         }
         if (CardButtons.needsReason(card)) {
-            blocks.add(reason("Why do you approve? It goes on record."));
+            blocks.add(reasonInput("Why do you approve? It goes on record."));
         }
         if (card.request().rule().typeClusterName()) {
-            blocks.add(input(
+            blocks.add(inputBlock(
                     CLUSTER,
                     "Type the name of the cluster that this plan changes.",
                     PlainTextInputElement.builder().maxLength(LONGEST_NAME)));
         }
-        return view(card, APPROVE, "Approve", metadata, blocks);
+        return buildModal(card, APPROVE, "Approve", metadata, blocks);
     }
 
     /// A denial always has a reason.
-    public static View denial(Card card, String metadata) {
-        var blocks = new ArrayList<>(head(card));
-        blocks.add(reason("Why do you deny it? Everybody in the room sees this."));
-        return view(card, DENY, "Deny", metadata, blocks);
+    public static View denialForm(Card card, String metadata) {
+        var blocks = new ArrayList<>(headerBlocks(card));
+        blocks.add(reasonInput("Why do you deny it? Everybody in the room sees this."));
+        return buildModal(card, DENY, "Deny", metadata, blocks);
     }
 
-    private static List<LayoutBlock> head(Card card) {
+    private static List<LayoutBlock> headerBlocks(Card card) {
         var plan = card.request().plan();
         var lines = new ArrayList<Line>();
         lines.add(Line.bold(plan.title())
@@ -66,25 +66,25 @@ public final class Modals {
                 .andCode(plan.digest().hex())
                 .and("."));
         lines.addAll(CardView.riskLines(card));
-        return BlockWriter.lines(lines);
+        return BlockWriter.textBlocks(lines);
     }
 
-    private static InputBlock reason(String label) {
-        return input(
+    private static InputBlock reasonInput(String label) {
+        return inputBlock(
                 REASON, label, PlainTextInputElement.builder().multiline(true).maxLength(LONGEST_REASON));
     }
 
-    private static InputBlock input(
+    private static InputBlock inputBlock(
             String id, String label, PlainTextInputElement.PlainTextInputElementBuilder element) {
         return InputBlock.builder()
                 .blockId(id)
-                .label(BlockWriter.words(label))
+                .label(BlockWriter.plainText(label))
                 .element(element.actionId(id).minLength(1).build())
                 .optional(false)
                 .build();
     }
 
-    private static View view(Card card, String id, String verb, String metadata, List<LayoutBlock> blocks) {
+    private static View buildModal(Card card, String id, String verb, String metadata, List<LayoutBlock> blocks) {
         return View.builder()
                 .type("modal")
                 .callbackId(id)
