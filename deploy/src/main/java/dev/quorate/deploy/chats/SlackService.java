@@ -4,7 +4,7 @@ import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.SlackSettings;
 import dev.quorate.chat.slack.api.SlackSetupCheck;
 import dev.quorate.chat.slack.api.SlackToken;
-import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
@@ -104,7 +104,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
     @Override
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
         var slack = chat(dependencies);
-        return new Connection("Slack", slack, handler -> slack.start(handler, Menus.of(engine)), slack::close);
+        return new Connection("Slack", slack, handler -> slack.start(handler, SlackMenus.of(engine)), slack::close);
     }
 
     /// Over HTTP, Slack may call any bot. In socket mode only the leader connects.
@@ -114,7 +114,8 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
             return Optional.empty();
         }
         var slack = chat(dependencies);
-        return Optional.of(new Connection("Slack", slack, handler -> slack.listen(handler, Menus.NONE), slack::close));
+        return Optional.of(
+                new Connection("Slack", slack, handler -> slack.listen(handler, SlackMenus.NONE), slack::close));
     }
 
     private SlackChat chat(Dependencies dependencies) throws IOException {

@@ -4,7 +4,7 @@ import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
@@ -100,7 +100,7 @@ final class BotWithBothChats implements AutoCloseable {
     private void start() {
         engine.connect(List.of(slackChat, discordChat));
         engine.recover();
-        slackChat.start(engine, Menus.of(engine));
+        slackChat.start(engine, SlackMenus.of(engine));
         discordChat.start(engine);
         Await.until("a socket", () -> slack.openSockets() > 0);
         Await.until(

@@ -5,7 +5,7 @@ import dev.quorate.chat.slack.SlackSettings;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.run.Place;
@@ -59,7 +59,7 @@ final class SlackFixture implements ChatFixture {
                         new WallClock(),
                         LinkCounter.PAGE));
         scene.connect(chat);
-        chat.start(scene.engine(), Menus.of(scene.engine()));
+        chat.start(scene.engine(), SlackMenus.of(scene.engine()));
         Await.until("a socket", () -> slack.openSockets() > 0);
     }
 

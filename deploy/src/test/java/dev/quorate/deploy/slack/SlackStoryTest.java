@@ -7,7 +7,7 @@ import com.google.gson.JsonParser;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
-import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.RunState;
@@ -196,7 +196,7 @@ final class SlackStoryTest {
                     _ -> {
                         throw new IllegalStateException("the disk is full");
                     },
-                    Menus.NONE);
+                    SlackMenus.NONE);
             other.person(bob.id()).commands(ROOM, "stop").awaitAnswer();
             Await.until("the word", () -> other.whispers(ROOM).toString().contains("I could not keep this"));
         }

@@ -11,7 +11,7 @@ import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.SlackSettings;
 import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
@@ -76,7 +76,7 @@ final class ReleasedThreadsTest {
             var cards = Map.of("slack", cards(store, "slack"), "discord", cards(store, "discord"));
             engine.connect(List.of(inSlack, inDiscord));
             engine.recover();
-            inSlack.start(engine, Menus.NONE);
+            inSlack.start(engine, SlackMenus.NONE);
             inDiscord.start(engine);
             Await.until(
                     "both chats",

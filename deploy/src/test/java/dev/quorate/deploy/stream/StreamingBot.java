@@ -5,7 +5,7 @@ import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.SlackSettings;
 import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
@@ -80,7 +80,7 @@ final class StreamingBot {
     }
 
     private void live() throws InterruptedException {
-        slack.start(engine, Menus.NONE);
+        slack.start(engine, SlackMenus.NONE);
         engine.recover();
         says("alice", "replace member 10.0.1.2 because its disk died");
         await(() -> !store.journal().runs().isEmpty());

@@ -16,7 +16,7 @@ import java.util.Optional;
 /// posted.
 record ClickResponder(PostedCards cards) implements ModalForms, ClickReplies {
     @Override
-    public View denial(String digest) {
+    public View denialForm(String digest) {
         return SlackModals.denialForm(
                 cards.findCard(digest).orElseThrow(() -> new IllegalStateException("no card has this plan: " + digest)),
                 "");
@@ -25,7 +25,7 @@ record ClickResponder(PostedCards cards) implements ModalForms, ClickReplies {
     /// Returns the approval form. Empty if a click suffices: the card shows the whole plan and the rule needs no
     /// input.
     @Override
-    public Optional<View> approval(String digest) {
+    public Optional<View> approvalForm(String digest) {
         return cards.findCard(digest)
                 .filter(card -> !isClickEnough(card))
                 .map(card -> SlackModals.approvalForm(card, ""));
@@ -36,12 +36,12 @@ record ClickResponder(PostedCards cards) implements ModalForms, ClickReplies {
     }
 
     @Override
-    public void show(String digest, SlackLocation location) {
+    public void showPlan(String digest, SlackLocation location) {
         cards.showPlan(digest, location.toPlace());
     }
 
     @Override
-    public void whisper(SlackLocation location, String text) {
+    public void replyPrivately(SlackLocation location, String text) {
         cards.replyPrivately(location.toPlace(), List.of(text));
     }
 }

@@ -5,10 +5,10 @@ import dev.quorate.chat.slack.api.SlackDialect;
 import dev.quorate.chat.slack.api.SlackDirectory;
 import dev.quorate.chat.slack.cards.SlackMessage;
 import dev.quorate.chat.slack.cards.SlackRenderer;
-import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.chat.slack.inbound.ShortcutAndHomeHandler;
 import dev.quorate.chat.slack.inbound.SlackListener;
-import dev.quorate.chat.slack.inbound.Surfaces;
-import dev.quorate.chat.slack.inbound.Transport;
+import dev.quorate.chat.slack.inbound.SlackMenus;
+import dev.quorate.chat.slack.inbound.SlackTransport;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.plan.Refusal;
@@ -22,7 +22,7 @@ public final class SlackChat extends RemoteChat<SlackMessage> {
     private final SlackSettings settings;
     private final SlackClient api;
     private final SlackDirectory directory;
-    private Optional<Transport> transport = Optional.empty();
+    private Optional<SlackTransport> transport = Optional.empty();
 
     public SlackChat(SlackSettings settings, Dependencies bot) {
         var api = new SlackClient(settings.apiUrl(), settings.botToken(), settings.network(), bot.clock());
@@ -33,13 +33,13 @@ public final class SlackChat extends RemoteChat<SlackMessage> {
     }
 
     /// Returns immediately, as Slack may be down. Throws if HTTP mode cannot listen or has no valid signing secret.
-    public synchronized void start(MessageHandler handler, Menus menus) {
+    public synchronized void start(MessageHandler handler, SlackMenus menus) {
         listen(handler, menus);
         deliveryLoop.start();
     }
 
     /// Like `start`, but only receives. A standby bot uses this, because only the leader sends from the outbox.
-    public synchronized void listen(MessageHandler engine, Menus menus) {
+    public synchronized void listen(MessageHandler engine, SlackMenus menus) {
         var handler = interactionHandler(engine);
         var shown = new ClickResponder(cards);
         var inbound = new SlackListener(
@@ -52,11 +52,12 @@ public final class SlackChat extends RemoteChat<SlackMessage> {
                 directory::invalidateUser,
                 directory::isBotAbsent,
                 clock,
-                new Surfaces(api, menus, handler, shown, clock));
+                new ShortcutAndHomeHandler(api, menus, handler, shown, clock));
         var begun = switch (settings.mode()) {
-            case SlackSettings.Mode.Socket(var appToken) -> inbound.bySocket(appToken.secret(), settings.network());
+            case SlackSettings.Mode.Socket(var appToken) ->
+                inbound.socketTransport(appToken.secret(), settings.network());
             case SlackSettings.Mode.Http(var listen, var signingSecret) ->
-                inbound.byHttp(listen, signingSecret.secret());
+                inbound.httpTransport(listen, signingSecret.secret());
         };
         begun.start();
         transport = Optional.of(begun);
@@ -64,7 +65,7 @@ public final class SlackChat extends RemoteChat<SlackMessage> {
 
     @Override
     public synchronized Optional<ConnectionState> connectionState() {
-        return transport.map(Transport::reach);
+        return transport.map(SlackTransport::connectionState);
     }
 
     @Override
@@ -84,7 +85,7 @@ public final class SlackChat extends RemoteChat<SlackMessage> {
 
     @Override
     public synchronized void close() {
-        transport.ifPresent(Transport::close);
+        transport.ifPresent(SlackTransport::close);
         deliveryLoop.close();
         api.close();
     }

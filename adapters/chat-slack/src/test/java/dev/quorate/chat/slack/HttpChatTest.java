@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
@@ -50,7 +50,7 @@ final class HttpChatTest {
                             store.outbox().put(Instant.now(), List.of(answer(said)));
                             chat.wakeSender();
                         },
-                        Menus.NONE);
+                        SlackMenus.NONE);
                 Await.until(
                         "ready",
                         () -> chat.connectionState()

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
@@ -56,7 +56,7 @@ final class SlackChatTest {
             try (var chat = new SlackChat(
                     settings(slack),
                     new RemoteChat.Dependencies(store, _ -> List.of("U024BE7LH", "U024BE7LJ"), _ -> VIA, clock))) {
-                chat.start(_ -> {}, Menus.NONE);
+                chat.start(_ -> {}, SlackMenus.NONE);
                 run(chat);
                 await();
             }
@@ -75,7 +75,7 @@ final class SlackChatTest {
             slack.channel(CHANNEL, "U024BE7LH");
             try (var chat = new SlackChat(
                     settings(slack), new RemoteChat.Dependencies(store, _ -> List.of(), _ -> VIA, clock))) {
-                chat.start(_ -> busy.acquireUninterruptibly(), Menus.NONE);
+                chat.start(_ -> busy.acquireUninterruptibly(), SlackMenus.NONE);
                 var command = slack.person("U024BE7LH").commands(CHANNEL, "health");
 
                 Await.until("the command at the store", busy::hasQueuedThreads);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// - `enterprise`: its organization in an Enterprise Grid, else empty
 public record BotIdentity(String user, String team, String enterprise) {
     /// In a Grid any workspace may be ours, since no delivery lists them. Requests and votes look the account up.
-    boolean mayBeOurs(@Nullable String other) {
+    boolean mayBeOurTeam(@Nullable String other) {
         return team.equals(other) || !enterprise.isEmpty();
     }
 }

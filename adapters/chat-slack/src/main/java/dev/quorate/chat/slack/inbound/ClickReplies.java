@@ -5,8 +5,8 @@ import dev.quorate.chat.slack.api.SlackLocation;
 /// Replies to clicks that are not commands for the engine. Both methods return immediately.
 public interface ClickReplies {
     /// Shows the whole plan to everybody in the thread.
-    void show(String digest, SlackLocation location);
+    void showPlan(String digest, SlackLocation location);
 
     /// Sends a text that only this person sees.
-    void whisper(SlackLocation location, String text);
+    void replyPrivately(SlackLocation location, String text);
 }

@@ -7,7 +7,7 @@ final class ConnectionAdvice {
     private ConnectionAdvice() {}
 
     /// Returns the advice, or empty if the error may be temporary. `tokenFile` is the token's configuration key.
-    static Optional<String> about(String error, String tokenFile) {
+    static Optional<String> forError(String error, String tokenFile) {
         return switch (error) {
             case "invalid_auth", "not_authed", "token_revoked", "token_expired" ->
                 Optional.of("The token in " + tokenFile + " is not good, or no longer. Put a fresh one of the app's"

@@ -18,7 +18,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /// HTTP mode: our own listener, behind a proxy that terminates TLS. A connection carries one request and lasts a few
 /// seconds at most, so slow clients are disconnected.
-final class HttpTransport implements Transport {
+final class HttpTransport implements SlackTransport {
     /// Slack itself gives up after 3 s. A deliberately slow client can still occupy all connections. Only the proxy
     /// can identify that client, and docs/start/slack.md says what the proxy must do.
     private static final Duration CONNECTION = Duration.ofSeconds(4);
@@ -29,24 +29,24 @@ final class HttpTransport implements Transport {
     private static final int CONNECTIONS = 128;
 
     private final InboundApi api;
-    private final Function<BotIdentity, Intake> intakes;
+    private final Function<BotIdentity, BoltBridge> intakes;
     private final Reconnector reconnector;
-    private final Requests requests;
-    private final Server server = new Server(threads());
+    private final SignedRequestHandler requests;
+    private final Server server = new Server(newThreadPool());
     private final ServerConnector connector;
 
     HttpTransport(
             InetSocketAddress listen,
-            Signature signature,
+            SignatureVerifier signature,
             InboundApi api,
-            Function<BotIdentity, Intake> intakes,
+            Function<BotIdentity, BoltBridge> intakes,
             Clock clock,
             Duration connection) {
         this.api = api;
         this.intakes = intakes;
         this.reconnector = new Reconnector("Slack", clock);
-        this.requests = new Requests(signature);
-        this.connector = connector(connection);
+        this.requests = new SignedRequestHandler(signature);
+        this.connector = newConnector(connection);
         connector.setHost(listen.getHostString());
         connector.setPort(listen.getPort());
         server.addConnector(connector);
@@ -57,9 +57,9 @@ final class HttpTransport implements Transport {
 
     HttpTransport(
             InetSocketAddress listen,
-            Signature signature,
+            SignatureVerifier signature,
             InboundApi api,
-            Function<BotIdentity, Intake> intakes,
+            Function<BotIdentity, BoltBridge> intakes,
             Clock clock) {
         this(listen, signature, api, intakes, clock, CONNECTION);
     }
@@ -72,12 +72,12 @@ final class HttpTransport implements Transport {
         } catch (Exception e) {
             throw new IllegalStateException("cannot listen for Slack: " + e.getMessage(), e);
         }
-        reconnector.start("slack-http", this::introduce);
+        reconnector.start("slack-http", this::fetchIdentity);
     }
 
     /// Fetches the bot's identity as soon as Slack answers. Until then, requests are answered with a call to retry.
-    private void introduce() throws InterruptedException {
-        requests.open(intakes.apply(reconnector.retryUntilAllowed(api::self)));
+    private void fetchIdentity() throws InterruptedException {
+        requests.startAccepting(intakes.apply(reconnector.retryUntilAllowed(api::fetchIdentity)));
         reconnector.report(new ConnectionState.Ready("listening for Slack on port " + port()));
     }
 
@@ -86,7 +86,7 @@ final class HttpTransport implements Transport {
     }
 
     @Override
-    public ConnectionState reach() {
+    public ConnectionState connectionState() {
         return reconnector.state();
     }
 
@@ -100,14 +100,14 @@ final class HttpTransport implements Transport {
         }
     }
 
-    private static QueuedThreadPool threads() {
+    private static QueuedThreadPool newThreadPool() {
         var threads = new QueuedThreadPool(16, 2);
         threads.setName("slack-http");
         threads.setVirtualThreadsExecutor(Executors.newVirtualThreadPerTaskExecutor());
         return threads;
     }
 
-    private ServerConnector connector(Duration connection) {
+    private ServerConnector newConnector(Duration connection) {
         var config = new HttpConfiguration();
         config.setSendServerVersion(false);
         config.setRequestHeaderSize(HEADER_BYTES);

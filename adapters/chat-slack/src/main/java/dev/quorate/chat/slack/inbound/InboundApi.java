@@ -31,8 +31,8 @@ final class InboundApi implements FormOpener {
         this.appToken = appToken;
     }
 
-    Result<BotIdentity> self() {
-        return asked(
+    Result<BotIdentity> fetchIdentity() {
+        return call(
                 "auth.test",
                 "bot-token-file",
                 botToken,
@@ -43,8 +43,8 @@ final class InboundApi implements FormOpener {
                         Objects.requireNonNullElse(answer.getEnterpriseId(), "")));
     }
 
-    Result<String> socketAddress() {
-        return asked(
+    Result<String> fetchSocketUrl() {
+        return call(
                 "apps.connections.open",
                 "app-token-file",
                 appToken.orElseThrow(),
@@ -67,15 +67,15 @@ final class InboundApi implements FormOpener {
         }
     }
 
-    private <R extends SlackApiTextResponse, T> Result<T> asked(
+    private <R extends SlackApiTextResponse, T> Result<T> call(
             String method, String tokenFile, String token, SlackCall<R> call, Function<R, T> value) {
         try {
             var answer = call.sendWith(slack.methods(token));
             return answer.isOk()
                     ? new Result.Done<>(value.apply(answer))
-                    : refused(method, tokenFile, String.valueOf(answer.getError()));
+                    : errorToResult(method, tokenFile, String.valueOf(answer.getError()));
         } catch (SlackApiException e) {
-            var wait = retryAfter(e);
+            var wait = parseRetryAfter(e);
             return wait.isZero()
                     ? new Result.Unreached<>(
                             method + " was answered " + e.getResponse().code())
@@ -89,14 +89,14 @@ final class InboundApi implements FormOpener {
         }
     }
 
-    private static <T> Result<T> refused(String method, String tokenFile, String error) {
-        return ConnectionAdvice.about(error, tokenFile)
+    private static <T> Result<T> errorToResult(String method, String tokenFile, String error) {
+        return ConnectionAdvice.forError(error, tokenFile)
                 .<Result<T>>map(advice -> new Result.Refused<>(
                         error, "Slack refused " + method + " with `" + error + "`. " + advice, Result.Scope.ACCOUNT))
                 .orElseGet(() -> new Result.Unreached<>(method + " was answered `" + error + "`"));
     }
 
-    private static Duration retryAfter(SlackApiException e) {
+    private static Duration parseRetryAfter(SlackApiException e) {
         var header = e.getResponse().header("Retry-After", "");
         if (header == null || header.isEmpty() || !header.chars().allMatch(Character::isDigit)) {
             return Duration.ZERO;

@@ -9,8 +9,8 @@ import java.util.Optional;
 /// Input is read by the ids of the input blocks: `REASON` and `CLUSTER` of `Modals`.
 public interface ModalForms {
     /// Returns the form that asks why the plan with this digest is denied.
-    View denial(String digest);
+    View denialForm(String digest);
 
     /// Returns the form that asks for what an approval of this plan must state; empty if a click is enough.
-    Optional<View> approval(String digest);
+    Optional<View> approvalForm(String digest);
 }

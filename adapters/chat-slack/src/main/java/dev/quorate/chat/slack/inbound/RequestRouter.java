@@ -22,7 +22,11 @@ import java.util.function.Predicate;
 ///
 /// - `isAbsent`: whether the bot is missing from a channel; returns within two seconds
 record RequestRouter(
-        BotIdentity self, MessageHandler handler, Messages messages, Clicks clicks, Predicate<String> isAbsent)
+        BotIdentity self,
+        MessageHandler handler,
+        SlackEventHandler messages,
+        SlackClickHandler clicks,
+        Predicate<String> isAbsent)
         implements Middleware {
     private static final String WHY =
             "{\"response_action\":\"errors\",\"errors\":{\"" + SlackModals.REASON + "\":\"Say why.\"}}";
@@ -33,21 +37,22 @@ record RequestRouter(
     public Response apply(Request request, Response before, MiddlewareChain chain) {
         return switch (request) {
             case EventRequest event -> {
-                messages.event(Field.object(event.getRequestBodyAsString()).orElseGet(JsonObject::new));
+                messages.onEvent(
+                        JsonFields.parseObject(event.getRequestBodyAsString()).orElseGet(JsonObject::new));
                 yield Response.ok();
             }
             case SlashCommandRequest command -> {
-                commanded(command.getPayload());
+                onSlashCommand(command.getPayload());
                 yield isAbsent.test(
                                 Objects.requireNonNullElse(command.getPayload().getChannelId(), ""))
-                        ? json(invitation())
+                        ? jsonResponse(inviteHintJson())
                         : Response.ok();
             }
             case BlockActionRequest click -> {
-                clicks.clicked(click.getPayload());
+                clicks.onClick(click.getPayload());
                 yield Response.ok();
             }
-            case ViewSubmissionRequest form -> clicks.submitted(form.getPayload()) ? Response.ok() : json(WHY);
+            case ViewSubmissionRequest form -> clicks.onSubmit(form.getPayload()) ? Response.ok() : jsonResponse(WHY);
             case UrlVerificationRequest verification ->
                 Response.builder()
                         .statusCode(200)
@@ -58,7 +63,7 @@ record RequestRouter(
         };
     }
 
-    private static Response json(String body) {
+    private static Response jsonResponse(String body) {
         return Response.builder()
                 .statusCode(200)
                 .contentType("application/json")
@@ -67,7 +72,7 @@ record RequestRouter(
     }
 
     /// Slack offers the command in every channel, but lets the bot answer only in channels that it has joined.
-    private String invitation() {
+    private String inviteHintJson() {
         var answer = new JsonObject();
         answer.addProperty("response_type", "ephemeral");
         answer.addProperty(
@@ -77,14 +82,14 @@ record RequestRouter(
         return answer.toString();
     }
 
-    private void commanded(SlashCommandPayload command) {
-        if (!self.mayBeOurs(command.getTeamId())) {
+    private void onSlashCommand(SlashCommandPayload command) {
+        if (!self.mayBeOurTeam(command.getTeamId())) {
             return;
         }
         var channel = Objects.requireNonNullElse(command.getChannelId(), "");
         var trigger = Objects.requireNonNullElse(command.getTriggerId(), "");
         var user = Objects.requireNonNullElse(command.getUserId(), "");
-        var text = IncomingText.typed(Objects.requireNonNullElse(command.getText(), ""), self.user());
+        var text = SlackText.toPlainText(Objects.requireNonNullElse(command.getText(), ""), self.user());
         SlackLocation.ofCommand(channel, trigger, user)
                 .ifPresent(location ->
                         handler.handle(location.toCommand(text.isEmpty() ? "help" : text, "cmd/" + trigger)));

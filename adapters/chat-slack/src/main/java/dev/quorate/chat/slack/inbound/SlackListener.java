@@ -29,34 +29,35 @@ public record SlackListener(
         Predicate<String> isAbsent,
         Clock clock,
         BiConsumer<BotIdentity, JsonObject> surfaces) {
-    public Transport bySocket(String appToken, Network network) {
+    public SlackTransport socketTransport(String appToken, Network network) {
         var api = new InboundApi(slack, botToken, Optional.of(appToken));
-        return new SocketTransport(network, api, intakes(api), clock);
+        return new SocketTransport(network, api, bridgeFactory(api), clock);
     }
 
     /// Throws if the signing secret is missing or too short to be Slack's.
-    public Transport byHttp(InetSocketAddress listen, String signingSecret) {
-        return byHttp(listen, new Signature(signingSecret, clock));
+    public SlackTransport httpTransport(InetSocketAddress listen, String signingSecret) {
+        return httpTransport(listen, new SignatureVerifier(signingSecret, clock));
     }
 
-    HttpTransport byHttp(InetSocketAddress listen, Signature signature) {
+    HttpTransport httpTransport(InetSocketAddress listen, SignatureVerifier signature) {
         var api = new InboundApi(slack, botToken, Optional.empty());
-        return new HttpTransport(listen, signature, api, intakes(api), clock);
+        return new HttpTransport(listen, signature, api, bridgeFactory(api), clock);
     }
 
-    Function<BotIdentity, Intake> intakes(FormOpener formOpener) {
-        return self -> new Intake(
+    Function<BotIdentity, BoltBridge> bridgeFactory(FormOpener formOpener) {
+        return self -> new BoltBridge(
                 slack,
                 new RequestRouter(
                         self,
                         handler,
-                        new Messages(
+                        new SlackEventHandler(
                                 self,
                                 messageIndex,
                                 handler,
-                                new Outsiders(replies, clock, new Deduplicator()),
+                                new OutsiderRejecter(replies, clock, new Deduplicator()),
                                 changed),
-                        new Clicks(self, messageIndex, handler, modals, formOpener, replies, clock, new Deduplicator()),
+                        new SlackClickHandler(
+                                self, messageIndex, handler, modals, formOpener, replies, clock, new Deduplicator()),
                         isAbsent),
                 payload -> surfaces.accept(self, payload));
     }

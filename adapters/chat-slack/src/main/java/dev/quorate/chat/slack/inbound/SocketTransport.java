@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /// Keeps Socket Mode connected with our own supervisor. It asks for a URL, connects, waits for Slack's hello, and
 /// repeats when the connection ends. If Slack asks for a new connection, the old one stays until the new one gets its
 /// hello.
-final class SocketTransport implements Transport {
+final class SocketTransport implements SlackTransport {
     private static final Logger LOG = LoggerFactory.getLogger(SocketTransport.class);
     private static final Duration FOR_HELLO = Duration.ofSeconds(10);
     private static final Duration FOR_WORK = Duration.ofSeconds(3);
@@ -22,12 +22,12 @@ final class SocketTransport implements Transport {
 
     private final Network network;
     private final InboundApi api;
-    private final Function<BotIdentity, Intake> intakes;
+    private final Function<BotIdentity, BoltBridge> intakes;
     private final Clock clock;
     private final Reconnector reconnector;
-    private volatile Optional<Session> current = Optional.empty();
+    private volatile Optional<SocketSession> current = Optional.empty();
 
-    SocketTransport(Network network, InboundApi api, Function<BotIdentity, Intake> intakes, Clock clock) {
+    SocketTransport(Network network, InboundApi api, Function<BotIdentity, BoltBridge> intakes, Clock clock) {
         this.network = network;
         this.api = api;
         this.intakes = intakes;
@@ -37,15 +37,15 @@ final class SocketTransport implements Transport {
 
     @Override
     public void start() {
-        reconnector.start("slack-socket", this::keepUp);
+        reconnector.start("slack-socket", this::reconnectLoop);
     }
 
     /// A socket that Slack wants replaced may close before its replacement is open.
     @Override
-    public ConnectionState reach() {
+    public ConnectionState connectionState() {
         var state = reconnector.state();
         return state instanceof ConnectionState.Ready
-                        && current.filter(Session::isOpen).isEmpty()
+                        && current.filter(SocketSession::isOpen).isEmpty()
                 ? new ConnectionState.Connecting("the socket was lost")
                 : state;
     }
@@ -53,25 +53,25 @@ final class SocketTransport implements Transport {
     @Override
     public void close() {
         reconnector.stop(FOR_HELLO);
-        replaceBy(Optional.empty());
+        replaceSession(Optional.empty());
     }
 
-    private void keepUp() throws InterruptedException {
-        var intake = intakes.apply(reconnector.retryUntilAllowed(api::self));
+    private void reconnectLoop() throws InterruptedException {
+        var boltBridge = intakes.apply(reconnector.retryUntilAllowed(api::fetchIdentity));
         var tries = 0;
         while (!reconnector.isStopped()) {
             reconnector.backOff(tries);
-            var address = reconnector.retryUntilAllowed(api::socketAddress);
+            var address = reconnector.retryUntilAllowed(api::fetchSocketUrl);
             if (reconnector.isStopped()) {
                 return;
             }
             var since = clock.elapsed();
-            var greeted = connected(address, intake);
+            var greeted = connect(address, boltBridge);
             if (greeted.isPresent()) {
-                replaceBy(greeted);
+                replaceSession(greeted);
                 reconnector.report(new ConnectionState.Ready("connected by Socket Mode"));
                 LOG.info("Slack: connected by Socket Mode");
-                await(greeted.get());
+                awaitEnd(greeted.get());
             }
             tries = greeted.isPresent()
                     ? Reconnector.countTries(tries, clock.elapsed().minus(since))
@@ -79,21 +79,21 @@ final class SocketTransport implements Transport {
         }
     }
 
-    private void await(Session session) throws InterruptedException {
+    private void awaitEnd(SocketSession session) throws InterruptedException {
         session.awaitEnd();
-        if (session.isRefreshed()) {
+        if (session.isRefreshRequested()) {
             LOG.info("Slack asks for a new socket");
         } else {
             reconnector.report(new ConnectionState.Connecting("the socket was lost"));
-            replaceBy(Optional.empty());
+            replaceSession(Optional.empty());
             LOG.warn("Slack: the socket was lost; connecting again");
         }
     }
 
-    private Optional<Session> connected(String address, Intake intake) throws InterruptedException {
+    private Optional<SocketSession> connect(String address, BoltBridge boltBridge) throws InterruptedException {
         try {
-            var session = new Session(network, address, intake, CONCURRENCY, this::sentElsewhere);
-            if (isGreeted(session)) {
+            var session = new SocketSession(network, address, boltBridge, CONCURRENCY, this::trySendOnCurrent);
+            if (awaitHello(session)) {
                 return Optional.of(session);
             }
             LOG.warn("Slack did not say hello on a new socket");
@@ -107,25 +107,25 @@ final class SocketTransport implements Transport {
     }
 
     /// Waits for Slack's hello. Retires the session if none arrives, or if we are closed meanwhile.
-    private static boolean isGreeted(Session session) throws InterruptedException {
+    private static boolean awaitHello(SocketSession session) throws InterruptedException {
         var isGreeted = false;
         try {
-            isGreeted = session.greeted(FOR_HELLO);
+            isGreeted = session.connectAndAwaitHello(FOR_HELLO);
             return isGreeted;
         } finally {
             if (!isGreeted) {
-                session.retire(Duration.ZERO);
+                session.drainAndClose(Duration.ZERO);
             }
         }
     }
 
-    private boolean sentElsewhere(String text) {
-        return current.filter(session -> session.sent(text)).isPresent();
+    private boolean trySendOnCurrent(String text) {
+        return current.filter(session -> session.trySend(text)).isPresent();
     }
 
-    private void replaceBy(Optional<Session> fresh) {
+    private void replaceSession(Optional<SocketSession> fresh) {
         var old = current;
         current = fresh;
-        old.ifPresent(session -> Thread.ofVirtual().start(() -> session.retire(FOR_WORK)));
+        old.ifPresent(session -> Thread.ofVirtual().start(() -> session.drainAndClose(FOR_WORK)));
     }
 }

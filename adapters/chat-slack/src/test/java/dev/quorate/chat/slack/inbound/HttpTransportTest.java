@@ -53,9 +53,9 @@ final class HttpTransportTest {
         var api = new InboundApi(inbound.slack(), FakeSlack.BOT_TOKEN, Optional.empty());
         start(new HttpTransport(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new Signature(SECRET, new WallClock()),
+                new SignatureVerifier(SECRET, new WallClock()),
                 api,
-                inbound.intakes(api),
+                inbound.bridgeFactory(api),
                 new WallClock(),
                 Await.DEADLINE));
     }
@@ -63,15 +63,15 @@ final class HttpTransportTest {
     private void listenWithTheStandardTimeout() {
         transport.close();
         start(listener.inbound(slack, new WallClock())
-                .byHttp(
+                .httpTransport(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new Signature(SECRET, new WallClock())));
+                        new SignatureVerifier(SECRET, new WallClock())));
     }
 
     private void start(HttpTransport made) {
         transport = made;
         transport.start();
-        Await.until("ready", () -> transport.reach() instanceof ConnectionState.Ready);
+        Await.until("ready", () -> transport.connectionState() instanceof ConnectionState.Ready);
         slack.deliverTo(address(""), SECRET);
     }
 
@@ -194,7 +194,7 @@ final class HttpTransportTest {
     void without_a_signing_secret_it_does_not_start() {
         var hearing = listener.inbound(slack, new WallClock());
 
-        assertThatThrownBy(() -> hearing.byHttp(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), ""))
+        assertThatThrownBy(() -> hearing.httpTransport(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), ""))
                 .hasMessageContaining("signing-secret-file");
     }
 
@@ -202,7 +202,7 @@ final class HttpTransportTest {
     void who_sends_slowly_is_cut() throws Exception {
         var hasty = new HttpTransport(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new Signature(SECRET, new WallClock()),
+                new SignatureVerifier(SECRET, new WallClock()),
                 new InboundApi(com.slack.api.Slack.getInstance(), "none", Optional.empty()),
                 _ -> {
                     throw new IllegalStateException("nobody is introduced");

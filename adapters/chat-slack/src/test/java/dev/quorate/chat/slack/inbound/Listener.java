@@ -123,22 +123,22 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
     }
 
     @Override
-    public View denial(String digest) {
+    public View denialForm(String digest) {
         return modal("Deny the plan");
     }
 
     @Override
-    public Optional<View> approval(String digest) {
+    public Optional<View> approvalForm(String digest) {
         return digest.equals(STATED) ? Optional.of(modal("Approve the plan")) : Optional.empty();
     }
 
     @Override
-    public void show(String digest, SlackLocation location) {
+    public void showPlan(String digest, SlackLocation location) {
         asides.add("show " + digest + " to " + location.user());
     }
 
     @Override
-    public void whisper(SlackLocation location, String text) {
+    public void replyPrivately(SlackLocation location, String text) {
         asides.add("whisper to " + location.user() + ": " + text);
     }
 

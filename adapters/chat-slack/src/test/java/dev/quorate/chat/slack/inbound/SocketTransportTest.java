@@ -44,7 +44,7 @@ final class SocketTransportTest {
 
     private FakeSlack slack;
     private Listener listener;
-    private Transport transport;
+    private SlackTransport transport;
     private Person alice;
 
     @BeforeEach
@@ -53,7 +53,7 @@ final class SocketTransportTest {
         listener = new Listener();
         alice = slack.person("U024BE7LH");
         slack.channel(ROOM, alice.id());
-        transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN, Network.ofJava());
+        transport = listener.inbound(slack, new WallClock()).socketTransport(FakeSlack.APP_TOKEN, Network.ofJava());
         transport.start();
         awaitReady();
     }
@@ -314,7 +314,7 @@ final class SocketTransportTest {
     void an_outage_and_429s_are_sat_out() {
         slack.faults().outage(true);
         slack.cutSockets();
-        Await.until("the loss", () -> transport.reach() instanceof ConnectionState.Connecting);
+        Await.until("the loss", () -> transport.connectionState() instanceof ConnectionState.Connecting);
         slack.faults().slowDown(2, 1);
         slack.faults().outage(false);
 
@@ -333,7 +333,7 @@ final class SocketTransportTest {
         slack.faults().only(method);
         slack.faults().answerOddly("<html>Blocked</html>", "", "{\"ok\":true}");
 
-        transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN, Network.ofJava());
+        transport = listener.inbound(slack, new WallClock()).socketTransport(FakeSlack.APP_TOKEN, Network.ofJava());
         transport.start();
         awaitReady();
     }
@@ -341,11 +341,11 @@ final class SocketTransportTest {
     @Test
     void a_socket_whose_handshake_is_not_answered_is_hung_up() throws Exception {
         try (var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var session =
-                    new Session(Network.ofJava(), "ws://127.0.0.1:" + mute.getLocalPort(), intake(), 16, _ -> false);
-            assertThat(session.greeted(Duration.ofMillis(500))).isFalse();
+            var session = new SocketSession(
+                    Network.ofJava(), "ws://127.0.0.1:" + mute.getLocalPort(), intake(), 16, _ -> false);
+            assertThat(session.connectAndAwaitHello(Duration.ofMillis(500))).isFalse();
 
-            session.retire(Duration.ZERO);
+            session.drainAndClose(Duration.ZERO);
             try (var accepted = mute.accept()) {
                 accepted.setSoTimeout((int) Await.DEADLINE.toMillis());
                 assertThatCode(accepted.getInputStream()::readAllBytes).doesNotThrowAnyException();
@@ -380,7 +380,7 @@ final class SocketTransportTest {
         transport.close();
         Await.until("no socket", () -> slack.openSockets() == 0);
         slack.faults().mute(true);
-        transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN, Network.ofJava());
+        transport = listener.inbound(slack, new WallClock()).socketTransport(FakeSlack.APP_TOKEN, Network.ofJava());
         transport.start();
         Await.until("a socket", () -> slack.openSockets() == 1);
 
@@ -393,8 +393,9 @@ final class SocketTransportTest {
         slack.faults().revoke(FakeSlack.APP_TOKEN);
         slack.cutSockets();
 
-        Await.until("the refusal", () -> transport.reach() instanceof ConnectionState.Refused);
-        assertThat(transport.reach().text()).contains("apps.connections.open", "invalid_auth", "app-token-file");
+        Await.until("the refusal", () -> transport.connectionState() instanceof ConnectionState.Refused);
+        assertThat(transport.connectionState().text())
+                .contains("apps.connections.open", "invalid_auth", "app-token-file");
     }
 
     /// After Socket Mode is turned off and on again, the bot must receive messages without a restart.
@@ -402,12 +403,12 @@ final class SocketTransportTest {
     void what_an_administrator_sets_right_needs_no_new_start() {
         transport.close();
         transport = listener.inbound(slack, new SettableClock(new WallClock().now()))
-                .bySocket(FakeSlack.APP_TOKEN, Network.ofJava());
+                .socketTransport(FakeSlack.APP_TOKEN, Network.ofJava());
         transport.start();
         awaitReady();
         slack.faults().revoke(FakeSlack.APP_TOKEN);
         slack.cutSockets();
-        Await.until("the refusal", () -> transport.reach() instanceof ConnectionState.Refused);
+        Await.until("the refusal", () -> transport.connectionState() instanceof ConnectionState.Refused);
 
         slack.faults().restore(FakeSlack.APP_TOKEN);
         awaitReady();
@@ -419,7 +420,7 @@ final class SocketTransportTest {
         slack.refreshSockets();
         Await.until("the next socket", () -> slack.openSockets() == 2);
         slack.cutSockets();
-        Await.until("the loss", () -> transport.reach() instanceof ConnectionState.Connecting);
+        Await.until("the loss", () -> transport.connectionState() instanceof ConnectionState.Connecting);
 
         slack.faults().mute(false);
         awaitReady();
@@ -493,14 +494,14 @@ final class SocketTransportTest {
         return new InboundApi(sdk(), FakeSlack.BOT_TOKEN, Optional.of(FakeSlack.APP_TOKEN));
     }
 
-    private Intake intake() {
+    private BoltBridge intake() {
         return listener.inbound(slack, new WallClock())
-                .intakes(greeting())
+                .bridgeFactory(greeting())
                 .apply(new BotIdentity(FakeSlack.BOT_USER, FakeSlack.TEAM, ""));
     }
 
     private void awaitReady() {
-        Await.until("ready", () -> transport.reach() instanceof ConnectionState.Ready);
+        Await.until("ready", () -> transport.connectionState() instanceof ConnectionState.Ready);
     }
 
     private void assertNothingForbidden() {

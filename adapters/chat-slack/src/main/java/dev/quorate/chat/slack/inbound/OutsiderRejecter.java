@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /// Tells a user why a mention was ignored: the account is from another workspace, or the channel is shared. Does not
 /// reply every time, because people of other organizations could keep the bot busy that way.
-record Outsiders(ClickReplies replies, Clock clock, Deduplicator deduplicator) {
+record OutsiderRejecter(ClickReplies replies, Clock clock, Deduplicator deduplicator) {
     private static final Duration BETWEEN = Duration.ofMinutes(15);
     private static final String FOREIGN = "I did nothing. This Slack account belongs to another workspace. Let a full"
             + " member of this workspace ask.";
@@ -16,7 +16,7 @@ record Outsiders(ClickReplies replies, Clock clock, Deduplicator deduplicator) {
     void reject(SlackLocation location, boolean isInternalUser) {
         var now = clock.now().getEpochSecond() / BETWEEN.toSeconds();
         if (deduplicator.isFirst(location.channel() + " " + location.user() + " " + now)) {
-            replies.whisper(location, isInternalUser ? SHARED : FOREIGN);
+            replies.replyPrivately(location, isInternalUser ? SHARED : FOREIGN);
         }
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Verifies Slack's signature of a request: HMAC-SHA256 over `v0:TIMESTAMP:BODY`, with the body's raw bytes. Refuses a
 /// timestamp that is too old or too new. Source: docs.slack.dev/authentication/verifying-requests-from-slack.
-final class Signature {
+final class SignatureVerifier {
     private static final int SHORTEST_SECRET = 32;
     private static final long SECONDS = Duration.ofMinutes(5).toSeconds();
     private static final int LONGEST_STAMP = 11;
@@ -24,7 +24,7 @@ final class Signature {
     private final Clock clock;
 
     /// Throws if the secret is missing or too short to be Slack's. Anybody could sign with an empty one.
-    Signature(@Nullable String secret, Clock clock) {
+    SignatureVerifier(@Nullable String secret, Clock clock) {
         if (secret == null || secret.strip().length() < SHORTEST_SECRET) {
             throw new IllegalArgumentException("Slack's signing secret is missing or too short; copy it from Basic"
                     + " Information of the app's settings into signing-secret-file.");
@@ -35,28 +35,28 @@ final class Signature {
 
     /// Checks whether the body is worth reading. Takes the headers X-Slack-Request-Timestamp and X-Slack-Signature,
     /// null if absent.
-    boolean mayBeGood(@Nullable String stamp, @Nullable String signature) {
+    boolean hasValidHeaders(@Nullable String stamp, @Nullable String signature) {
         return stamp != null
                 && signature != null
-                && isInTime(stamp)
+                && isRecent(stamp)
                 && SHAPE.matcher(signature).matches();
     }
 
-    boolean isGood(@Nullable String stamp, @Nullable String signature, byte[] body) {
+    boolean isValid(@Nullable String stamp, @Nullable String signature, byte[] body) {
         return stamp != null
                 && signature != null
-                && mayBeGood(stamp, signature)
-                && MessageDigest.isEqual(expected(stamp, body), signature.getBytes(StandardCharsets.UTF_8));
+                && hasValidHeaders(stamp, signature)
+                && MessageDigest.isEqual(expectedSignature(stamp, body), signature.getBytes(StandardCharsets.UTF_8));
     }
 
-    private boolean isInTime(String stamp) {
+    private boolean isRecent(String stamp) {
         if (stamp.isEmpty() || stamp.length() > LONGEST_STAMP || !stamp.chars().allMatch(c -> c >= '0' && c <= '9')) {
             return false;
         }
         return Math.abs(clock.now().getEpochSecond() - Long.parseLong(stamp)) <= SECONDS;
     }
 
-    private byte[] expected(String stamp, byte[] body) {
+    private byte[] expectedSignature(String stamp, byte[] body) {
         try {
             var mac = Mac.getInstance(HMAC);
             mac.init(key);

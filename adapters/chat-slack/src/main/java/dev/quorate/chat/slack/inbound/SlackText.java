@@ -5,11 +5,11 @@ import dev.quorate.core.delivery.chat.TypedText;
 /// Converts Slack's form of a text back to what the person typed. Links become their labels, so that
 /// `<http://10.0.1.2|10.0.1.2>` is an address again. Nothing invisible remains: line breaks, control and formatting
 /// characters become blanks.
-final class IncomingText {
-    private IncomingText() {}
+final class SlackText {
+    private SlackText() {}
 
     /// Returns the typed text without mentions of the bot, whose user id is `self`.
-    static String typed(String slackText, String self) {
+    static String toPlainText(String slackText, String self) {
         var text = new StringBuilder();
         var at = 0;
         while (at < slackText.length()) {
@@ -19,7 +19,7 @@ final class IncomingText {
                 break;
             }
             text.append(slackText, at, open);
-            text.append(spoken(slackText.substring(open + 1, close), self));
+            text.append(decodeMarkup(slackText.substring(open + 1, close), self));
             at = close + 1;
         }
         text.append(slackText, at, slackText.length());
@@ -29,7 +29,7 @@ final class IncomingText {
     }
 
     /// Returns what the person typed for `<@U1|name>`, `<#C1|name>`, `<!here>` or `<http://x|x>`.
-    private static String spoken(String inner, String self) {
+    private static String decodeMarkup(String inner, String self) {
         var bar = inner.indexOf('|');
         var target = bar < 0 ? inner : inner.substring(0, bar);
         var label = bar < 0 ? "" : inner.substring(bar + 1);

@@ -21,15 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One Socket Mode connection. The SDK's client is not used: it takes no certificate authority, dies silently on a
-/// refused token, and wakes a hundred times a second. Each envelope gets a thread. When `concurrency` threads are busy,
-/// reading waits.
-final class Session extends WebSocketClient {
-    private static final Logger LOG = LoggerFactory.getLogger(Session.class);
+/// refused token, and wakes a hundred times a second. Each envelope gets a thread. When `concurrency` threads are
+/// busy, reading waits.
+final class SocketSession extends WebSocketClient {
+    private static final Logger LOG = LoggerFactory.getLogger(SocketSession.class);
     private static final Duration BETWEEN_PINGS = Duration.ofSeconds(10);
     private static final Duration FOR_PONG = Duration.ofSeconds(3);
 
     private final Network network;
-    private final Intake intake;
+    private final BoltBridge boltBridge;
     private final Predicate<String> elsewhere;
     private final Semaphore free;
     private final int concurrency;
@@ -39,7 +39,7 @@ final class Session extends WebSocketClient {
     private volatile boolean refreshed;
 
     /// `elsewhere` sends an acknowledgement through another session, once this one is closed.
-    Session(Network network, String address, Intake intake, int concurrency, Predicate<String> elsewhere)
+    SocketSession(Network network, String address, BoltBridge boltBridge, int concurrency, Predicate<String> elsewhere)
             throws URISyntaxException {
         super(new URI(address));
         if (getURI().getHost() == null) {
@@ -48,7 +48,7 @@ final class Session extends WebSocketClient {
         // `awaitEnd` sends the pings.
         setConnectionLostTimeout(0);
         this.network = network;
-        this.intake = intake;
+        this.boltBridge = boltBridge;
         this.elsewhere = elsewhere;
         this.concurrency = concurrency;
         free = new Semaphore(concurrency);
@@ -56,7 +56,7 @@ final class Session extends WebSocketClient {
 
     /// Connects and returns whether Slack's hello arrived in time.
     @SuppressWarnings("deprecation") // the only way to hand the library a connection that is already open
-    boolean greeted(Duration longest) throws InterruptedException {
+    boolean connectAndAwaitHello(Duration longest) throws InterruptedException {
         try {
             setSocket(network.connect(getURI(), longest));
         } catch (IOException e) {
@@ -113,12 +113,12 @@ final class Session extends WebSocketClient {
         LOG.info("The socket to Slack broke: {}", broken.getMessage());
     }
 
-    boolean isRefreshed() {
+    boolean isRefreshRequested() {
         return refreshed;
     }
 
     /// Waits for running deliveries to be acknowledged, then closes.
-    void retire(Duration longest) {
+    void drainAndClose(Duration longest) {
         try {
             if (free.tryAcquire(concurrency, longest.toMillis(), TimeUnit.MILLISECONDS)) {
                 free.release(concurrency);
@@ -131,12 +131,12 @@ final class Session extends WebSocketClient {
         if (isOpen()) {
             close();
         } else {
-            hangUp();
+            closeSocket();
         }
     }
 
     /// The library cannot close a connection whose handshake is not finished.
-    private void hangUp() {
+    private void closeSocket() {
         try {
             if (getSocket() != null) {
                 getSocket().close();
@@ -146,7 +146,7 @@ final class Session extends WebSocketClient {
         }
     }
 
-    boolean sent(String text) {
+    boolean trySend(String text) {
         try {
             send(text);
             return true;
@@ -166,32 +166,32 @@ final class Session extends WebSocketClient {
         }
         Thread.ofVirtual().name("slack-envelope").start(() -> {
             try {
-                Field.object(text).ifPresent(this::received);
+                JsonFields.parseObject(text).ifPresent(this::dispatch);
             } finally {
                 free.release();
             }
         });
     }
 
-    private void received(JsonObject message) {
-        switch (Field.text(message, "type")) {
+    private void dispatch(JsonObject message) {
+        switch (JsonFields.getText(message, "type")) {
             case "hello" -> hello.countDown();
             case "disconnect" -> {
                 refreshed = true;
                 ended.countDown();
             }
-            default -> envelope(message);
+            default -> handleEnvelope(message);
         }
     }
 
-    private void envelope(JsonObject message) {
-        var id = Field.text(message, "envelope_id");
+    private void handleEnvelope(JsonObject message) {
+        var id = JsonFields.getText(message, "envelope_id");
         if (id.isEmpty()) {
             return;
         }
         try {
-            var payload = Field.object(message, "payload");
-            acknowledge(id, payload.isPresent() ? intake.envelope(payload.get()) : Response.ok());
+            var payload = JsonFields.getObject(message, "payload");
+            acknowledge(id, payload.isPresent() ? boltBridge.handleEnvelope(payload.get()) : Response.ok());
         } catch (Exception e) {
             // Not acknowledged: Slack delivers it again.
             LOG.error("A delivery of Slack could not be kept", e);
@@ -210,7 +210,7 @@ final class Session extends WebSocketClient {
             ack.add("payload", JsonParser.parseString(body));
         }
         var text = ack.toString();
-        if (!sent(text) && !elsewhere.test(text)) {
+        if (!trySend(text) && !elsewhere.test(text)) {
             LOG.info("The socket closed before an acknowledgement; Slack will deliver again");
         }
     }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// Passes a delivery from Socket Mode or HTTP through Bolt to the RequestRouter.
-final class Intake {
+final class BoltBridge {
     private static final Set<String> KNOWN = Set.of("block_actions", "view_submission", "url_verification");
 
     private final App app;
@@ -22,7 +22,7 @@ final class Intake {
 
     private final Consumer<JsonObject> surfaces;
 
-    Intake(Slack slack, RequestRouter router, Consumer<JsonObject> surfaces) {
+    BoltBridge(Slack slack, RequestRouter router, Consumer<JsonObject> surfaces) {
         this.surfaces = surfaces;
         var config = new AppConfig();
         app = new App(config, slack, List.of(router));
@@ -30,21 +30,21 @@ final class Intake {
     }
 
     /// Handles the payload of a Socket Mode envelope.
-    Response envelope(JsonObject payload) throws Exception {
+    Response handleEnvelope(JsonObject payload) throws Exception {
         surfaces.accept(payload);
-        return isKnown(payload) ? run(payload.toString(), Map.of(), true) : Response.ok();
+        return isKnownPayload(payload) ? run(payload.toString(), Map.of(), true) : Response.ok();
     }
 
     /// Handles a request body, JSON or a form, whose signature is already verified.
-    Response body(String body, Map<String, List<String>> headers) throws Exception {
+    Response handleBody(String body, Map<String, List<String>> headers) throws Exception {
         if (body.startsWith("{")) {
-            var payload = Field.object(body);
+            var payload = JsonFields.parseObject(body);
             payload.ifPresent(surfaces);
-            return payload.isPresent() && isKnown(payload.get()) ? run(body, headers, false) : Response.ok();
+            return payload.isPresent() && isKnownPayload(payload.get()) ? run(body, headers, false) : Response.ok();
         }
-        var payload = FormData.findField(body, "payload").flatMap(Field::object);
+        var payload = FormData.findField(body, "payload").flatMap(JsonFields::parseObject);
         payload.ifPresent(surfaces);
-        return payload.filter(Intake::isKnown).isPresent()
+        return payload.filter(BoltBridge::isKnownPayload).isPresent()
                         || FormData.findField(body, "command").isPresent()
                 ? run(body, headers, false)
                 : Response.ok();
@@ -63,13 +63,14 @@ final class Intake {
     }
 
     /// Keeps unknown payloads from Bolt, which would log their whole content or fail on them.
-    private static boolean isKnown(JsonObject payload) {
-        var type = Field.text(payload, "type");
-        return !Field.text(payload, "command").isEmpty()
+    private static boolean isKnownPayload(JsonObject payload) {
+        var type = JsonFields.getText(payload, "type");
+        return !JsonFields.getText(payload, "command").isEmpty()
                 || KNOWN.contains(type)
                 || (type.equals("event_callback")
-                        && Field.object(payload, "event")
-                                .filter(event -> !Field.text(event, "type").isEmpty())
+                        && JsonFields.getObject(payload, "event")
+                                .filter(event ->
+                                        !JsonFields.getText(event, "type").isEmpty())
                                 .isPresent());
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class IncomingTextTest {
+final class SlackTextTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '~',
@@ -27,6 +27,6 @@ final class IncomingTextTest {
                 "<~<",
             })
     void a_text_of_slack_is_what_was_typed(String slackText, String typed) {
-        assertThat(IncomingText.typed(slackText, "U0BOT")).isEqualTo(typed);
+        assertThat(SlackText.toPlainText(slackText, "U0BOT")).isEqualTo(typed);
     }
 }

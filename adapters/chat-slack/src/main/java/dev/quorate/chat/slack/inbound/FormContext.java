@@ -10,29 +10,29 @@ import java.util.Optional;
 /// A form's purpose and the location of its button. Both are stored in the form and read back on submission.
 ///
 /// - `card`: the ts of the card's message; `root`: the ts of its thread
-record Form(String action, String digest, String channel, String card, String root) {
-    View written(View view) {
+record FormContext(String action, String digest, String channel, String card, String root) {
+    View writeTo(View view) {
         view.setCallbackId(action);
         view.setPrivateMetadata(String.join(" ", digest, channel, card, root));
         return view;
     }
 
     /// Empty for a form that is not ours.
-    static Optional<Form> of(View view) {
+    static Optional<FormContext> of(View view) {
         var action = Optional.ofNullable(view.getCallbackId()).orElse("");
         var parts = Optional.ofNullable(view.getPrivateMetadata()).orElse("").split(" ", -1);
         return (action.equals("deny") || action.equals("approve")) && parts.length == 4
-                ? Optional.of(new Form(action, parts[0], parts[1], parts[2], parts[3]))
+                ? Optional.of(new FormContext(action, parts[0], parts[1], parts[2], parts[3]))
                 : Optional.empty();
     }
 
     /// Returns the form's input as a command of the grammar.
-    String words(View view) {
+    String toCommand(View view) {
         return ButtonId.formCommand(
-                action, digest, filled(view, SlackModals.CLUSTER), filled(view, SlackModals.REASON));
+                action, digest, inputValue(view, SlackModals.CLUSTER), inputValue(view, SlackModals.REASON));
     }
 
-    private static String filled(View view, String block) {
+    private static String inputValue(View view, String block) {
         return Optional.ofNullable(view.getState())
                 .map(ViewState::getValues)
                 .map(values -> values.get(block))

@@ -6,11 +6,11 @@ import com.google.gson.JsonParser;
 import java.util.Optional;
 
 /// Reads fields from JSON that comes from outside.
-final class Field {
-    private Field() {}
+final class JsonFields {
+    private JsonFields() {}
 
     /// Parses the text. Empty if it is not a JSON object.
-    static Optional<JsonObject> object(String text) {
+    static Optional<JsonObject> parseObject(String text) {
         try {
             return JsonParser.parseString(text) instanceof JsonObject object ? Optional.of(object) : Optional.empty();
         } catch (JsonParseException | StackOverflowError _) {
@@ -18,12 +18,12 @@ final class Field {
         }
     }
 
-    static Optional<JsonObject> object(JsonObject in, String name) {
+    static Optional<JsonObject> getObject(JsonObject in, String name) {
         return in.get(name) instanceof JsonObject object ? Optional.of(object) : Optional.empty();
     }
 
     /// Returns the field's text, or an empty string if there is none.
-    static String text(JsonObject in, String name) {
+    static String getText(JsonObject in, String name) {
         var value = in.get(name);
         return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
     }

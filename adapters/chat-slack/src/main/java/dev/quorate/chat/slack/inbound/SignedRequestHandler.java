@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// Anybody can send a request, and its signature is verified only after the last byte. Until then it must use very
 /// little memory.
-final class Requests extends Handler.Abstract {
-    private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
+final class SignedRequestHandler extends Handler.Abstract {
+    private static final Logger LOG = LoggerFactory.getLogger(SignedRequestHandler.class);
     private static final int LONGEST = 1024 * 1024;
 
     /// Nearly all of Slack's requests are shorter. A longer one needs one of a few slots.
@@ -37,16 +37,16 @@ final class Requests extends Handler.Abstract {
     private static final int LARGE_AT_ONCE = 8;
     private static final Set<String> PATHS = Set.of("/slack/events", "/slack/interactions", "/slack/commands");
 
-    private final Signature signature;
-    private final Semaphore places = new Semaphore(LARGE_AT_ONCE);
-    private volatile Optional<Intake> intake = Optional.empty();
+    private final SignatureVerifier signature;
+    private final Semaphore largeSlots = new Semaphore(LARGE_AT_ONCE);
+    private volatile Optional<BoltBridge> intake = Optional.empty();
 
-    Requests(Signature signature) {
+    SignedRequestHandler(SignatureVerifier signature) {
         this.signature = signature;
     }
 
     /// Starts to accept requests.
-    void open(Intake into) {
+    void startAccepting(BoltBridge into) {
         intake = Optional.of(into);
     }
 
@@ -59,26 +59,26 @@ final class Requests extends Handler.Abstract {
                 reject(in, 404, response, callback);
             } else if (!request.getMethod().equals("POST")) {
                 reject(in, 405, response, callback);
-            } else if (!signature.mayBeGood(stamp(request), sign(request))) {
-                reject(in, unsigned(), response, callback);
+            } else if (!signature.hasValidHeaders(timestampHeader(request), signatureHeader(request))) {
+                reject(in, logBadSignature(), response, callback);
             } else {
-                posted(request, in, response, callback);
+                handlePost(request, in, response, callback);
             }
         }
         return true;
     }
 
-    private void posted(Request request, InputStream in, Response response, Callback callback) throws IOException {
+    private void handlePost(Request request, InputStream in, Response response, Callback callback) throws IOException {
         var begin = in.readNBytes(SMALL);
         if (begin.length < SMALL) {
-            whole(request, begin, response, callback);
-        } else if (places.tryAcquire()) {
+            verifyAndHandle(request, begin, response, callback);
+        } else if (largeSlots.tryAcquire()) {
             try {
                 var body = new SequenceInputStream(new ByteArrayInputStream(begin), in).readNBytes(LONGEST + 1);
                 in.transferTo(OutputStream.nullOutputStream());
-                whole(request, body, response, callback);
+                verifyAndHandle(request, body, response, callback);
             } finally {
-                places.release();
+                largeSlots.release();
             }
         } else {
             LOG.warn("A long request was told to come again, for {} others are still arriving", LARGE_AT_ONCE);
@@ -86,35 +86,40 @@ final class Requests extends Handler.Abstract {
         }
     }
 
-    private void whole(Request request, byte[] body, Response response, Callback callback) {
+    private void verifyAndHandle(Request request, byte[] body, Response response, Callback callback) {
         if (body.length > LONGEST) {
-            answer(response, 413, callback);
-        } else if (!signature.isGood(stamp(request), sign(request), body)) {
-            answer(response, unsigned(), callback);
+            sendStatus(response, 413, callback);
+        } else if (!signature.isValid(timestampHeader(request), signatureHeader(request), body)) {
+            sendStatus(response, logBadSignature(), callback);
         } else if (intake.isEmpty()) {
-            answer(response, 503, callback);
+            sendStatus(response, 503, callback);
         } else {
-            handleBody(intake.get(), new String(body, StandardCharsets.UTF_8), headers(request), response, callback);
+            handleBody(
+                    intake.get(), new String(body, StandardCharsets.UTF_8), copyHeaders(request), response, callback);
         }
     }
 
-    private static @Nullable String stamp(Request request) {
+    private static @Nullable String timestampHeader(Request request) {
         return request.getHeaders().get("X-Slack-Request-Timestamp");
     }
 
-    private static @Nullable String sign(Request request) {
+    private static @Nullable String signatureHeader(Request request) {
         return request.getHeaders().get("X-Slack-Signature");
     }
 
-    private static int unsigned() {
+    private static int logBadSignature() {
         LOG.warn("A request was not signed by Slack, or too old or too new; compare the clock of this machine");
         return 401;
     }
 
     private static void handleBody(
-            Intake intake, String body, Map<String, List<String>> headers, Response response, Callback callback) {
+            BoltBridge boltBridge,
+            String body,
+            Map<String, List<String>> headers,
+            Response response,
+            Callback callback) {
         try {
-            var answer = intake.body(body, headers);
+            var answer = boltBridge.handleBody(body, headers);
             response.setStatus(answer.getStatusCode());
             var text = answer.getBody() == null ? "" : answer.getBody();
             if (!text.isEmpty()) {
@@ -123,11 +128,11 @@ final class Requests extends Handler.Abstract {
             Content.Sink.write(response, true, text, callback);
         } catch (Exception e) {
             LOG.error("A delivery of Slack could not be kept", e);
-            answer(response, 500, callback);
+            sendStatus(response, 500, callback);
         }
     }
 
-    private static Map<String, List<String>> headers(Request request) {
+    private static Map<String, List<String>> copyHeaders(Request request) {
         var all = new HashMap<String, List<String>>();
         request.getHeaders()
                 .forEach(field ->
@@ -137,10 +142,10 @@ final class Requests extends Handler.Abstract {
 
     private static void reject(InputStream in, int status, Response response, Callback callback) throws IOException {
         in.transferTo(OutputStream.nullOutputStream());
-        answer(response, status, callback);
+        sendStatus(response, status, callback);
     }
 
-    private static void answer(Response response, int status, Callback callback) {
+    private static void sendStatus(Response response, int status, Callback callback) {
         response.setStatus(status);
         Content.Sink.write(response, true, "", callback);
     }

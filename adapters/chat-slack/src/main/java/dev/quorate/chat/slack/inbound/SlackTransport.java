@@ -4,11 +4,11 @@ import dev.quorate.core.delivery.chat.ConnectionState;
 
 /// The inbound connection from Slack: Socket Mode or HTTP. It never gives up, because an administrator may later allow
 /// what Slack refuses.
-public interface Transport extends AutoCloseable {
+public interface SlackTransport extends AutoCloseable {
     /// Returns immediately in Socket Mode. In HTTP mode, returns once the port is listening.
     void start();
 
-    ConnectionState reach();
+    ConnectionState connectionState();
 
     @Override
     void close();

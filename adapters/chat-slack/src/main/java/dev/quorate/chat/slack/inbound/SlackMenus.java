@@ -13,15 +13,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /// What forms and the Home tab offer. `candidates` takes the room.
-public record Menus(
+public record SlackMenus(
         List<CommandForm> offers,
         BiFunction<Phrase.Kind, String, List<CompletionItem>> candidates,
         Function<People.Account, Map<String, List<Card>>> overview) {
     /// The empty menus of a standby bot.
-    public static final Menus NONE = new Menus(List.of(), (_, _) -> List.of(), _ -> Map.of());
+    public static final SlackMenus NONE = new SlackMenus(List.of(), (_, _) -> List.of(), _ -> Map.of());
 
-    public static Menus of(Engine engine) {
-        return new Menus(
+    public static SlackMenus of(Engine engine) {
+        return new SlackMenus(
                 engine.listCommands(),
                 (kind, room) -> engine.suggestValues(kind, room, Optional.empty(), ""),
                 engine::overview);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class SignatureTest {
+final class SignatureVerifierTest {
     private static final String SECRET = "8f742231b10e8888abcd99yyyzzz85a5";
     private static final Instant NOW = Instant.ofEpochSecond(1_531_420_618);
     private static final String BODY = "token=xyzz0WbapA4vBCDEFasx0q6G&team_id=T1DC2JH3J&team_domain=testteamnow"
@@ -24,12 +24,12 @@ final class SignatureTest {
         + "%2F397700885554%2F96rGlfmibIGlgcZRskXaIFfN&trigger_id=398738663015.47445629121.803a0bc887a14d10d2c447fce8b6703c";
 
     private final SettableClock clock = new SettableClock(NOW);
-    private final Signature signature = new Signature(SECRET, clock);
+    private final SignatureVerifier signature = new SignatureVerifier(SECRET, clock);
 
     /// The worked example of Slack's documentation.
     @Test
     void slacks_own_example_is_good() {
-        assertThat(signature.isGood(
+        assertThat(signature.isValid(
                         "1531420618",
                         "v0=a2114d57b48eac39b9ad189dd8316235a7b4a8d21a10bd27519666489c69b503",
                         bytes(BODY)))
@@ -49,10 +49,10 @@ final class SignatureTest {
                 case 1 -> stamp = mutated(stamp, random);
                 default -> body = mutated(body, random);
             }
-            accepted += signature.isGood(stamp, sign, bytes(body)) ? 1 : 0;
+            accepted += signature.isValid(stamp, sign, bytes(body)) ? 1 : 0;
         }
         assertThat(accepted).isZero();
-        assertThat(signature.isGood("1531420618", FakeSlack.signature(SECRET, "1531420618", BODY), bytes(BODY)))
+        assertThat(signature.isValid("1531420618", FakeSlack.signature(SECRET, "1531420618", BODY), bytes(BODY)))
                 .isTrue();
     }
 
@@ -101,7 +101,7 @@ final class SignatureTest {
     @NullSource
     @ValueSource(strings = {"", "v0=", "v1=00", "a2114d57b48eac39b9ad189dd8316235a7b4a8d21a10bd27519666489c69b503"})
     void a_signature_that_is_none_is_refused(@Nullable String sign) {
-        assertThat(signature.isGood("1531420618", sign, bytes(BODY))).isFalse();
+        assertThat(signature.isValid("1531420618", sign, bytes(BODY))).isFalse();
     }
 
     @ParameterizedTest
@@ -109,13 +109,13 @@ final class SignatureTest {
     @ValueSource(
             strings = {"", " ", "\n", "x", "8f742231b10e8888abcd99yyyzzz85a", "                                  "})
     void without_a_whole_secret_nothing_starts(@Nullable String secret) {
-        assertThatThrownBy(() -> new Signature(secret, clock))
+        assertThatThrownBy(() -> new SignatureVerifier(secret, clock))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("signing-secret-file");
     }
 
     private boolean isGood(@Nullable String stamp) {
-        return signature.isGood(stamp, FakeSlack.signature(SECRET, String.valueOf(stamp), BODY), bytes(BODY));
+        return signature.isValid(stamp, FakeSlack.signature(SECRET, String.valueOf(stamp), BODY), bytes(BODY));
     }
 
     private static byte[] bytes(String text) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns button clicks and submitted forms into the equivalent typed commands. A click counts only on the message that
 /// really shows the plan's card, so a forged or copied value has no effect.
-record Clicks(
+record SlackClickHandler(
         BotIdentity self,
         MessageIndex messageIndex,
         MessageHandler handler,
@@ -29,7 +29,7 @@ record Clicks(
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
 
     /// One click, with all that Slack reports about it. `form` identifies the message that had the button.
-    private record Click(ButtonId button, Form form, SlackLocation location, String trigger, String delivery) {
+    private record Click(ButtonId button, FormContext form, SlackLocation location, String trigger, String delivery) {
         String action() {
             return form.action();
         }
@@ -39,85 +39,86 @@ record Clicks(
         }
     }
 
-    void clicked(BlockActionPayload payload) {
-        read(payload).ifPresent(click -> {
+    void onClick(BlockActionPayload payload) {
+        parseClick(payload).ifPresent(click -> {
             if (isCurrentCard(click.form())) {
-                act(click);
+                dispatch(click);
             } else {
-                notThere(click.location(), click.delivery());
+                rejectStaleClick(click.location(), click.delivery());
             }
         });
     }
 
-    private void notThere(SlackLocation location, String delivery) {
+    private void rejectStaleClick(SlackLocation location, String delivery) {
         if (deduplicator.isFirst(delivery)) {
-            replies.whisper(location, ButtonId.NOT_ON_CARD);
+            replies.replyPrivately(location, ButtonId.NOT_ON_CARD);
         }
     }
 
-    private void act(Click click) {
+    private void dispatch(Click click) {
         switch (click.button()) {
-            case PLAN -> show(click);
-            case DENY -> open(click, modals.denial(click.digest()));
+            case PLAN -> showPlan(click);
+            case DENY -> openForm(click, modals.denialForm(click.digest()));
             case APPROVE, APPROVE_IN_WORDS, APPROVE_AFTER_READING ->
-                modals.approval(click.digest()).ifPresentOrElse(view -> open(click, view), () -> say(click));
-            case RECHECK, STOP, RESUME, RETRY, ABORT -> say(click);
+                modals.approvalForm(click.digest())
+                        .ifPresentOrElse(view -> openForm(click, view), () -> sendCommand(click));
+            case RECHECK, STOP, RESUME, RETRY, ABORT -> sendCommand(click);
         }
     }
 
-    private void say(Click click) {
+    private void sendCommand(Click click) {
         handle(click.location(), click.action() + " " + click.digest(), click.delivery());
     }
 
-    private void show(Click click) {
+    private void showPlan(Click click) {
         if (deduplicator.isFirst(click.delivery())) {
-            replies.show(click.digest(), click.location());
+            replies.showPlan(click.digest(), click.location());
         }
     }
 
     /// Opens the form in another thread, because the acknowledgment must not wait for Slack's answer.
-    private void open(Click click, View view) {
+    private void openForm(Click click, View view) {
         if (!deduplicator.isFirst(click.delivery())) {
             return;
         }
-        var form = click.form().written(view);
+        var form = click.form().writeTo(view);
         Thread.ofVirtual().name("slack-form").start(() -> {
             if (!formOpener.open(click.trigger(), form)) {
-                replies.whisper(click.location(), noForm(click));
+                replies.replyPrivately(click.location(), formFailureText(click));
             }
         });
     }
 
-    private static String noForm(Click click) {
+    private static String formFailureText(Click click) {
         var typed = click.action() + " " + click.digest().substring(0, 8) + " because ...";
         return "I did nothing. The form could not be opened. Click once more, or type `" + typed + "` to me.";
     }
 
     /// Handles a submitted form. Returns false if input is missing, which keeps the form open.
-    boolean submitted(ViewSubmissionPayload payload) {
+    boolean onSubmit(ViewSubmissionPayload payload) {
         var view = payload.getView();
         var user = payload.getUser();
         if (view == null
                 || user == null
                 || payload.getTeam() == null
-                || !self.mayBeOurs(payload.getTeam().getId())) {
+                || !self.mayBeOurTeam(payload.getTeam().getId())) {
             return true;
         }
-        var form = Form.of(view);
-        if (form.isEmpty() || !isOursIfSaid(user.getTeamId())) {
+        var form = FormContext.of(view);
+        if (form.isEmpty() || !isOurTeamOrAbsent(user.getTeamId())) {
             return true;
         }
-        var words = form.get().words(view);
+        var words = form.get().toCommand(view);
         if (form.get().action().equals("deny") && !words.contains(" because ")) {
             return false;
         }
-        var delivery = "view/" + text(view.getId());
-        SlackLocation.inThread(form.get().channel(), form.get().root(), text(user.getId()))
+        var delivery = "view/" + orEmpty(view.getId());
+        SlackLocation.inThread(form.get().channel(), form.get().root(), orEmpty(user.getId()))
                 .ifPresent(location -> {
                     if (isCurrentCard(form.get())) {
                         handle(location, words, delivery);
                     } else {
-                        notThere(location, delivery);
+                        rejectStaleClick(location, delivery);
                     }
                 });
         return true;
@@ -127,7 +128,7 @@ record Clicks(
         handler.handle(location.toIncoming(words, Addressing.ADDRESSED, delivery));
     }
 
-    private boolean isCurrentCard(Form form) {
+    private boolean isCurrentCard(FormContext form) {
         return DIGEST.matcher(form.digest()).matches()
                 && messageIndex
                         .awaitCard(form.digest(), clock)
@@ -136,7 +137,7 @@ record Clicks(
     }
 
     /// Parses a click. Empty if it comes from another workspace or is not on one of our buttons.
-    private Optional<Click> read(BlockActionPayload payload) {
+    private Optional<Click> parseClick(BlockActionPayload payload) {
         var container = payload.getContainer();
         var user = payload.getUser();
         var actions = payload.getActions();
@@ -144,28 +145,28 @@ record Clicks(
             return Optional.empty();
         }
         if (payload.getTeam() == null
-                || !self.mayBeOurs(payload.getTeam().getId())
-                || !isOursIfSaid(user.getTeamId())) {
+                || !self.mayBeOurTeam(payload.getTeam().getId())
+                || !isOurTeamOrAbsent(user.getTeamId())) {
             return Optional.empty();
         }
         var action = actions.getFirst();
-        var card = text(container.getMessageTs());
-        var root = text(container.getThreadTs()).isEmpty() ? card : text(container.getThreadTs());
-        var delivery = "click/" + text(payload.getTriggerId()) + "/" + text(action.getActionTs());
-        return ButtonId.of(text(action.getActionId())).flatMap(button -> {
-            var form =
-                    new Form(button.commandWord(), text(action.getValue()), text(container.getChannelId()), card, root);
-            return SlackLocation.inThread(form.channel(), root, text(user.getId()))
-                    .map(location -> new Click(button, form, location, text(payload.getTriggerId()), delivery));
+        var card = orEmpty(container.getMessageTs());
+        var root = orEmpty(container.getThreadTs()).isEmpty() ? card : orEmpty(container.getThreadTs());
+        var delivery = "click/" + orEmpty(payload.getTriggerId()) + "/" + orEmpty(action.getActionTs());
+        return ButtonId.of(orEmpty(action.getActionId())).flatMap(button -> {
+            var form = new FormContext(
+                    button.commandWord(), orEmpty(action.getValue()), orEmpty(container.getChannelId()), card, root);
+            return SlackLocation.inThread(form.channel(), root, orEmpty(user.getId()))
+                    .map(location -> new Click(button, form, location, orEmpty(payload.getTriggerId()), delivery));
         });
     }
 
     /// Slack names the team of the user in most payloads, not in all.
-    private boolean isOursIfSaid(@Nullable String team) {
-        return team == null || self.mayBeOurs(team);
+    private boolean isOurTeamOrAbsent(@Nullable String team) {
+        return team == null || self.mayBeOurTeam(team);
     }
 
-    private static String text(@Nullable String value) {
+    private static String orEmpty(@Nullable String value) {
         return Objects.requireNonNullElse(value, "");
     }
 }

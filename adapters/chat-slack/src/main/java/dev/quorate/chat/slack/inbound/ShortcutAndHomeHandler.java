@@ -23,61 +23,63 @@ import org.slf4j.LoggerFactory;
 
 /// Handles what belongs to no card: the message shortcut and its form, command buttons, and the Home tab. Their input
 /// becomes the command that the person could have typed with `/quorate`.
-public record Surfaces(SlackClient api, Menus menus, MessageHandler handler, ClickReplies replies, Clock clock)
+public record ShortcutAndHomeHandler(
+        SlackClient api, SlackMenus menus, MessageHandler handler, ClickReplies replies, Clock clock)
         implements BiConsumer<BotIdentity, JsonObject> {
-    private static final Logger LOG = LoggerFactory.getLogger(Surfaces.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ShortcutAndHomeHandler.class);
     private static final Set<String> IN_FORM = Set.of("cluster", "member", "reason");
 
     @Override
     public void accept(BotIdentity self, JsonObject payload) {
-        var user = either(payload, "user");
-        var channel = either(payload, "channel");
-        var theirs = at(payload, "user.team_id");
-        if (!self.mayBeOurs(either(payload, "team")) || !(theirs.isEmpty() || self.mayBeOurs(theirs))) {
+        var user = idOf(payload, "user");
+        var channel = idOf(payload, "channel");
+        var theirs = textAt(payload, "user.team_id");
+        if (!self.mayBeOurTeam(idOf(payload, "team")) || !(theirs.isEmpty() || self.mayBeOurTeam(theirs))) {
             return;
         }
-        api.rememberResponseUrl(channel, user, at(payload, "response_url"));
-        var location = SlackLocation.ofCommand(channel, at(payload, "trigger_id"), user);
-        switch (at(payload, "type")) {
+        api.rememberResponseUrl(channel, user, textAt(payload, "response_url"));
+        var location = SlackLocation.ofCommand(channel, textAt(payload, "trigger_id"), user);
+        switch (textAt(payload, "type")) {
             case "message_action" ->
-                location.ifPresent(here -> Thread.startVirtualThread(
-                        () -> open(here, IncomingText.typed(at(payload, "message.text"), self.user()))));
-            case "view_submission" -> submitted(payload, user);
+                location.ifPresent(here -> Thread.startVirtualThread(() ->
+                        openRequestForm(here, SlackText.toPlainText(textAt(payload, "message.text"), self.user()))));
+            case "view_submission" -> onSubmit(payload, user);
             case "block_actions" ->
-                ButtonId.parseCommand(at(payload, "actions.action_id"))
+                ButtonId.parseCommand(textAt(payload, "actions.action_id"))
                         .ifPresent(command -> location.ifPresent(here -> handle(here, command)));
             case "event_callback" -> {
-                if (at(payload, "event.type").equals("app_home_opened")
-                        && at(payload, "event.tab").equals("home")
+                if (textAt(payload, "event.type").equals("app_home_opened")
+                        && textAt(payload, "event.tab").equals("home")
                         && !menus.offers().isEmpty()) {
-                    Thread.startVirtualThread(() -> home(at(payload, "event.user")));
+                    Thread.startVirtualThread(() -> publishHome(textAt(payload, "event.user")));
                 }
             }
             default -> {}
         }
     }
 
-    private void open(SlackLocation location, String message) {
+    private void openRequestForm(SlackLocation location, String message) {
         var room = location.toPlace().room();
         var members = menus.candidates().apply(Phrase.Kind.MEMBER, room);
-        var known = !overview(location.user()).isEmpty();
+        var known = !overviewFor(location.user()).isEmpty();
         if (!known
                 || members.isEmpty()
                 || !(api.openModal(
                                 location.at(),
                                 SlackViews.planRequestForm(
                                         location.channel(),
-                                        asks(),
+                                        offersForForm(),
                                         menus.candidates().apply(Phrase.Kind.CLUSTER, room),
                                         members,
                                         message))
                         instanceof Result.Done)) {
-            replies.whisper(location, "I cannot open the form here. Type `/quorate help` in a room of the cluster.");
+            replies.replyPrivately(
+                    location, "I cannot open the form here. Type `/quorate help` in a room of the cluster.");
         }
     }
 
     /// Returns the requests for a plan that take a member and require no field that the form lacks.
-    private List<CommandForm> asks() {
+    private List<CommandForm> offersForForm() {
         return menus.offers().stream()
                 .filter(commandForm -> commandForm.requestsPlan()
                         && commandForm.fields().stream()
@@ -87,48 +89,48 @@ public record Surfaces(SlackClient api, Menus menus, MessageHandler handler, Cli
                 .toList();
     }
 
-    private void submitted(JsonObject payload, String user) {
-        if (at(payload, "view.callback_id").equals(SlackViews.ASK)) {
-            SlackLocation.ofCommand(at(payload, "view.private_metadata"), at(payload, "view.id"), user)
+    private void onSubmit(JsonObject payload, String user) {
+        if (textAt(payload, "view.callback_id").equals(SlackViews.ASK)) {
+            SlackLocation.ofCommand(textAt(payload, "view.private_metadata"), textAt(payload, "view.id"), user)
                     .ifPresent(location -> handle(
                             location,
-                            filled(payload, "command") + " " + filled(payload, "member") + " on "
-                                    + filled(payload, "cluster") + " because " + filled(payload, "reason")));
+                            inputValue(payload, "command") + " " + inputValue(payload, "member") + " on "
+                                    + inputValue(payload, "cluster") + " because " + inputValue(payload, "reason")));
         }
     }
 
-    private static String filled(JsonObject payload, String input) {
+    private static String inputValue(JsonObject payload, String input) {
         var path = "view.state.values." + input + "." + input;
-        return TypedText.normalize(at(payload, path + ".value") + at(payload, path + ".selected_option.value"));
+        return TypedText.normalize(textAt(payload, path + ".value") + textAt(payload, path + ".selected_option.value"));
     }
 
     private void handle(SlackLocation location, String words) {
         handler.handle(location.toCommand(words, "cmd/" + location.at()));
     }
 
-    private Map<String, List<Card>> overview(String user) {
+    private Map<String, List<Card>> overviewFor(String user) {
         return menus.overview().apply(new People.Account(SlackLocation.CHAT, user));
     }
 
-    private void home(String user) {
-        var result = api.publishHome(user, SlackViews.homeTab(overview(user), clock.now()));
+    private void publishHome(String user) {
+        var result = api.publishHome(user, SlackViews.homeTab(overviewFor(user), clock.now()));
         if (!(result instanceof Result.Done)) {
             LOG.warn("Slack did not take the Home tab: {}", result);
         }
     }
 
     /// Commands have `user_id` where interactions have `user.id`.
-    private static String either(JsonObject payload, String name) {
-        return payload.has(name + "_id") ? at(payload, name + "_id") : at(payload, name + ".id");
+    private static String idOf(JsonObject payload, String name) {
+        return payload.has(name + "_id") ? textAt(payload, name + "_id") : textAt(payload, name + ".id");
     }
 
     /// Returns the text at this path, or an empty one. A list counts as its first element.
-    private static String at(JsonObject json, String path) {
+    private static String textAt(JsonObject json, String path) {
         var names = path.split("\\.", 2);
         if (names.length == 1) {
-            return Field.text(json, path);
+            return JsonFields.getText(json, path);
         }
         var below = json.get(names[0]) instanceof JsonArray list && !list.isEmpty() ? list.get(0) : json.get(names[0]);
-        return below instanceof JsonObject object ? at(object, names[1]) : "";
+        return below instanceof JsonObject object ? textAt(object, names[1]) : "";
     }
 }
