@@ -15,27 +15,29 @@ public record AnsibleInventory(List<InventoryHost> hosts, List<String> unread) {
     public static final AnsibleInventory NONE = new AnsibleInventory(List.of(), List.of());
 
     /// `source` is a file or a folder. Only the first `most` hosts are read.
-    public static AnsibleInventory read(Path source, int most) throws BadInventory {
+    public static AnsibleInventory read(Path source, int most) throws InventoryException {
         var files = new InventoryFiles(source);
-        var names = ofEtcd(source, files.groups());
+        var names = findEtcdHosts(source, files.groups());
         if (names.isEmpty()) {
-            throw new BadInventory(source + " has no host in a group whose name contains etcd. "
-                    + files.unread().stream().findFirst().orElse("Name a member instead, with --endpoints HOST."));
+            throw new InventoryException(source + " has no host in a group whose name contains etcd. "
+                    + files.skippedFileReasons().stream()
+                            .findFirst()
+                            .orElse("Name a member instead, with --endpoints HOST."));
         }
         var hosts = new ArrayList<InventoryHost>();
         for (var name : names.stream().limit(most).toList()) {
             hosts.add(new InventoryHost(name, new HostVariables(name, files.variablesOf(name))));
         }
-        return new AnsibleInventory(List.copyOf(hosts), files.unread());
+        return new AnsibleInventory(List.copyOf(hosts), files.skippedFileReasons());
     }
 
-    public Optional<InventoryHost> at(Address address) {
+    public Optional<InventoryHost> findHost(Address address) {
         return hosts.stream().filter(host -> host.isAt(address)).findFirst();
     }
 
     /// The usual names come first. Among other groups with `etcd` in their name none is guessed: that could be
     /// staging.
-    private static List<String> ofEtcd(Path source, Groups groups) throws BadInventory {
+    private static List<String> findEtcdHosts(Path source, InventoryGroups groups) throws InventoryException {
         var named = groups.names().stream()
                 .filter(name -> name.toLowerCase(Locale.ROOT).contains("etcd"))
                 .toList();
@@ -48,7 +50,7 @@ public record AnsibleInventory(List<InventoryHost> hosts, List<String> unread) {
             if (found.isEmpty()) {
                 found = hosts;
             } else if (!hosts.isEmpty() && !Set.copyOf(hosts).equals(Set.copyOf(found))) {
-                throw new BadInventory(source + " has several etcd groups ("
+                throw new InventoryException(source + " has several etcd groups ("
                         + String.join(", ", named.stream().limit(10).toList())
                         + "). Name a member of the right one instead, with --endpoints HOST.");
             }

@@ -16,25 +16,26 @@ record HostPattern(List<String> names, OptionalInt port) {
             Pattern.compile("\\[(?:(\\d{0,9}):(\\d{1,9})|([a-zA-Z]):([a-zA-Z]))(?::([1-9]\\d{0,5}))?]");
 
     /// `where` begins an error message.
-    static HostPattern of(String text, String where) throws BadInventory {
+    static HostPattern of(String text, String where) throws InventoryException {
         if (text.length() > LONGEST) {
-            throw new BadInventory(where + ": a host's name is longer than " + LONGEST + " characters. Correct it.");
+            throw new InventoryException(
+                    where + ": a host's name is longer than " + LONGEST + " characters. Correct it.");
         }
         var names = new ArrayList<String>();
         for (var form : List.of(IPV6_WITH_PORT, WITH_PORT)) {
             var match = form.matcher(text);
             if (match.matches()) {
-                expand(match.group(1), names, where);
+                expandRanges(match.group(1), names, where);
                 return new HostPattern(names, OptionalInt.of(Integer.parseInt(match.group(2))));
             }
         }
-        expand(text, names, where);
+        expandRanges(text, names, where);
         return new HostPattern(names, OptionalInt.empty());
     }
 
-    private static void expand(String text, List<String> names, String where) throws BadInventory {
+    private static void expandRanges(String text, List<String> names, String where) throws InventoryException {
         if (names.size() >= MOST) {
-            throw new BadInventory(where + ": a range has more than " + MOST + " hosts. Correct it.");
+            throw new InventoryException(where + ": a range has more than " + MOST + " hosts. Correct it.");
         }
         if (!text.contains("[")) {
             names.add(text);
@@ -42,7 +43,7 @@ record HostPattern(List<String> names, OptionalInt port) {
         }
         var range = RANGE.matcher(text).region(text.indexOf('['), text.length());
         if (!range.lookingAt()) {
-            throw notARange(text, where);
+            throw invalidRange(text, where);
         }
         var letters = range.group(3) != null;
         var from = letters ? range.group(3) : range.group(1);
@@ -51,11 +52,11 @@ record HostPattern(List<String> names, OptionalInt port) {
         var last = letters ? LETTERS.indexOf(to) : Integer.parseInt(to);
         var width = from.length() > 1 && from.startsWith("0") ? from.length() : 0;
         if (first > last || (width > 0 && width != to.length())) {
-            throw notARange(text, where);
+            throw invalidRange(text, where);
         }
         for (var at = first; at <= last; at += range.group(5) == null ? 1 : Integer.parseInt(range.group(5))) {
             var item = letters ? LETTERS.substring(at, at + 1) : Integer.toString(at);
-            expand(
+            expandRanges(
                     text.substring(0, range.start())
                             + "0".repeat(Math.max(0, width - item.length()))
                             + item
@@ -65,7 +66,8 @@ record HostPattern(List<String> names, OptionalInt port) {
         }
     }
 
-    private static BadInventory notARange(String text, String where) {
-        return new BadInventory(where + ": " + text + " has no valid range. Write it like db[01:03] or db-[a:c].");
+    private static InventoryException invalidRange(String text, String where) {
+        return new InventoryException(
+                where + ": " + text + " has no valid range. Write it like db[01:03] or db-[a:c].");
     }
 }

@@ -29,9 +29,11 @@ final class HostVariables {
     }
 
     /// The value of the first of `names` that is set. An empty value counts as none.
-    Optional<String> first(String instead, String... names) throws BadInventory {
+    Optional<String> resolveFirst(String instead, String... names) throws InventoryException {
         for (var name : names) {
-            var text = new Lookup(name, instead).text(at(name), name).strip();
+            var text = new Resolver(name, instead)
+                    .resolveText(findNode(name), name)
+                    .strip();
             if (!text.isEmpty()) {
                 return Optional.of(text);
             }
@@ -39,11 +41,11 @@ final class HostVariables {
         return Optional.empty();
     }
 
-    BadInventory wrong(String variable, String cause, String instead) {
-        return new BadInventory("I cannot use " + variable + " of " + host + ": " + cause + ". " + instead);
+    InventoryException invalidVariable(String variable, String cause, String instead) {
+        return new InventoryException("I cannot use " + variable + " of " + host + ": " + cause + ". " + instead);
     }
 
-    private JsonNode at(String path) {
+    private JsonNode findNode(String path) {
         var keys = KEY.matcher(path)
                 .results()
                 .map(key -> key.group(1) == null ? key.group(2) : key.group(1))
@@ -60,53 +62,54 @@ final class HostVariables {
     }
 
     /// The resolution of one variable. An error message quotes names and never a value, which may be a secret.
-    private final class Lookup {
+    private final class Resolver {
         private final String variable;
         private final String instead;
         private int lookups;
 
-        Lookup(String variable, String instead) {
+        Resolver(String variable, String instead) {
             this.variable = variable;
             this.instead = instead;
         }
 
-        String text(JsonNode node, String name) throws BadInventory {
+        String resolveText(JsonNode node, String name) throws InventoryException {
             if (node.has(ForeignYaml.VAULT)) {
-                throw refused(name + " is encrypted");
+                throw cannotResolve(name + " is encrypted");
             }
             var value = node.has("__ansible_unsafe") ? node.path("__ansible_unsafe") : node;
             if (value.isContainerNode()) {
-                throw refused(name + " is a list or a mapping");
+                throw cannotResolve(name + " is a list or a mapping");
             }
             var text = value.asText("");
             if (text.length() > LONGEST || ++lookups > MOST_LOOKUPS) {
-                throw refused("it is too long, or refers to itself");
+                throw cannotResolve("it is too long, or refers to itself");
             }
             if (text.contains("{%")) {
-                throw refused(name + " has a Jinja statement, which only Ansible can evaluate");
+                throw cannotResolve(name + " has a Jinja statement, which only Ansible can evaluate");
             }
             var result = new StringBuilder();
             var done = 0;
             for (var place : PLACE.matcher(text).results().toList()) {
                 result.append(text, done, place.start())
-                        .append(expression(place.group(1).strip(), name));
+                        .append(evaluateExpression(place.group(1).strip(), name));
                 done = place.end();
             }
             return result.append(text, done, text.length()).toString();
         }
 
-        private String expression(String text, String name) throws BadInventory {
+        private String evaluateExpression(String text, String name) throws InventoryException {
             var match = EXPRESSION.matcher(text.replace("hostvars[inventory_hostname].", ""));
             if (!match.matches()) {
-                throw refused(name + " has a Jinja filter, lookup or operator, which only Ansible can evaluate");
+                throw cannotResolve(name + " has a Jinja filter, lookup or operator, which only Ansible can evaluate");
             }
             var path = match.group(1);
             // A fact has a value while Ansible runs, so its default would be wrong.
-            if (at(path).isMissingNode() && path.matches("(hostvars|groups|ansible_(?!user|port|host\\b|ssh_)).*")) {
-                throw refused("it needs " + path + ", which only a running Ansible knows");
+            if (findNode(path).isMissingNode()
+                    && path.matches("(hostvars|groups|ansible_(?!user|port|host\\b|ssh_)).*")) {
+                throw cannotResolve("it needs " + path + ", which only a running Ansible knows");
             }
-            if (!at(path).isMissingNode()) {
-                return text(at(path), path);
+            if (!findNode(path).isMissingNode()) {
+                return resolveText(findNode(path), path);
             }
             for (var literal = 2; literal <= 4; literal++) {
                 if (match.group(literal) != null) {
@@ -114,13 +117,13 @@ final class HostVariables {
                 }
             }
             if (match.group(5) != null) {
-                return expression(match.group(5), name);
+                return evaluateExpression(match.group(5), name);
             }
-            throw refused("it needs " + path + ", which is not set in the files that I read");
+            throw cannotResolve("it needs " + path + ", which is not set in the files that I read");
         }
 
-        private BadInventory refused(String cause) {
-            return wrong(variable, cause, instead);
+        private InventoryException cannotResolve(String cause) {
+            return invalidVariable(variable, cause, instead);
         }
     }
 }

@@ -30,44 +30,46 @@ final class InventoryFiles {
     private static final Pattern OF_VARIABLES = Pattern.compile("[^.]*[^.~]|[^.].*\\.(yml|yaml|json)");
 
     private final Path source;
-    private final Groups groups = new Groups();
+    private final InventoryGroups groups = new InventoryGroups();
     private final Set<String> unread = new LinkedHashSet<>();
     private final Map<Path, Map<String, JsonNode>> variables = new HashMap<>();
     private int listed;
 
-    InventoryFiles(Path source) throws BadInventory {
+    InventoryFiles(Path source) throws InventoryException {
         this.source = source;
         if (!Files.isDirectory(source)) {
-            read(source);
+            readInventoryFile(source);
             return;
         }
-        var files = below(source, PASSED_OVER.asMatchPredicate().negate());
-        readAll(files.stream().filter(file -> !name(file).endsWith(".ini")).toList());
+        var files = listFilesBelow(source, PASSED_OVER.asMatchPredicate().negate());
+        readAll(files.stream().filter(file -> !fileName(file).endsWith(".ini")).toList());
         // Ansible before 2.19 passes over *.ini in a folder. Where there is nothing else, they must be meant.
         if (!groups.hasHosts()) {
-            readAll(files.stream().filter(file -> name(file).endsWith(".ini")).toList());
+            readAll(files.stream()
+                    .filter(file -> fileName(file).endsWith(".ini"))
+                    .toList());
         }
     }
 
-    Groups groups() {
+    InventoryGroups groups() {
         return groups;
     }
 
     /// Why files were left out, a sentence for each.
-    List<String> unread() {
+    List<String> skippedFileReasons() {
         return List.copyOf(unread);
     }
 
     /// All variables of a host, by Ansible's precedence.
-    Map<String, JsonNode> variablesOf(String host) throws BadInventory {
+    Map<String, JsonNode> variablesOf(String host) throws InventoryException {
         var all = new HashMap<String, JsonNode>();
         var names = groups.groupsOf(host);
-        names.forEach(group -> all.putAll(groups.variablesOf(group)));
+        names.forEach(group -> all.putAll(groups.groupVariables(group)));
         for (var group : names) {
-            all.putAll(beside("group_vars", group));
+            all.putAll(readVariableFiles("group_vars", group));
         }
-        all.putAll(groups.own(host));
-        all.putAll(beside("host_vars", host));
+        all.putAll(groups.hostVariables(host));
+        all.putAll(readVariableFiles("host_vars", host));
         return all;
     }
 
@@ -75,35 +77,35 @@ final class InventoryFiles {
     private void readAll(List<Path> files) {
         for (var file : files) {
             try {
-                read(file);
-            } catch (BadInventory e) {
+                readInventoryFile(file);
+            } catch (InventoryException e) {
                 unread.add(e.line());
             }
         }
     }
 
-    private void read(Path file) throws BadInventory {
-        var text = text(file);
+    private void readInventoryFile(Path file) throws InventoryException {
+        var text = readText(file);
         if (text.startsWith("#!") && Files.isExecutable(file)) {
-            throw dynamic(file, "is a program");
+            throw needsAnsibleError(file, "is a program");
         }
-        if (text.startsWith(ENCRYPTED) || name(file).endsWith(".toml")) {
-            throw dynamic(file, text.startsWith(ENCRYPTED) ? "is encrypted" : "is TOML");
+        if (text.startsWith(ENCRYPTED) || fileName(file).endsWith(".toml")) {
+            throw needsAnsibleError(file, text.startsWith(ENCRYPTED) ? "is encrypted" : "is TOML");
         }
         var pasted = SavedText.pasted(text);
         if (pasted.isPresent()) {
-            throw flawed(file, pasted.get());
+            throw errorForFlaw(file, pasted.get());
         }
-        var yaml = name(file).matches(".*\\.(ya?ml|json)");
-        if (OF_TREE.matcher(text).find() || (yaml && !IniInventory.hasSection(text))) {
-            new TreeInventory(file, groups).read(tree(file, text));
+        var yaml = fileName(file).matches(".*\\.(ya?ml|json)");
+        if (OF_TREE.matcher(text).find() || (yaml && !IniInventoryReader.hasSection(text))) {
+            new YamlInventoryReader(file, groups).read(parseTree(file, text));
         } else {
-            IniInventory.read(file, text, groups);
+            IniInventoryReader.read(file, text, groups);
         }
     }
 
     /// The first of NAME, NAME.yml, NAME.yaml and NAME.json counts. It may be a folder.
-    private Map<String, JsonNode> beside(String folder, String name) throws BadInventory {
+    private Map<String, JsonNode> readVariableFiles(String folder, String name) throws InventoryException {
         if (!name.matches("[^/\\x00.][^/\\x00]*")) {
             return Map.of();
         }
@@ -121,51 +123,51 @@ final class InventoryFiles {
         }
         var all = new HashMap<String, JsonNode>();
         for (var file : Files.isDirectory(found.get())
-                ? below(found.get(), OF_VARIABLES.asMatchPredicate())
+                ? listFilesBelow(found.get(), OF_VARIABLES.asMatchPredicate())
                 : List.of(found.get())) {
-            all.putAll(variablesIn(file));
+            all.putAll(readVariables(file));
         }
         variables.put(found.get(), all);
         return all;
     }
 
-    private Map<String, JsonNode> variablesIn(Path file) throws BadInventory {
-        var text = text(file);
+    private Map<String, JsonNode> readVariables(Path file) throws InventoryException {
+        var text = readText(file);
         if (text.startsWith(ENCRYPTED)) {
             unread.add(file + " is encrypted, so I did not read it.");
             return Map.of();
         }
-        var root = tree(file, text);
+        var root = parseTree(file, text);
         if (!root.isObject() && !root.isMissingNode() && !root.isNull()) {
-            throw new BadInventory(file + " is not a mapping of variables. Write NAME: VALUE, not NAME=VALUE.");
+            throw new InventoryException(file + " is not a mapping of variables. Write NAME: VALUE, not NAME=VALUE.");
         }
-        return TreeInventory.entries(root);
+        return YamlInventoryReader.toMap(root);
     }
 
-    private List<Path> below(Path folder, Predicate<String> wanted) throws BadInventory {
+    private List<Path> listFilesBelow(Path folder, Predicate<String> wanted) throws InventoryException {
         var files = new ArrayList<Path>();
         try (var entries = Files.list(folder)) {
-            for (var entry : entries.filter(one -> wanted.test(name(one)))
+            for (var entry : entries.filter(one -> wanted.test(fileName(one)))
                     .limit(MOST_FILES + 1)
                     .sorted()
                     .toList()) {
                 if (++listed > MOST_FILES) {
-                    throw new BadInventory(
+                    throw new InventoryException(
                             source + " has more than " + MOST_FILES + " files. Name the file that lists the hosts.");
                 }
-                files.addAll(Files.isDirectory(entry) ? below(entry, wanted) : List.of(entry));
+                files.addAll(Files.isDirectory(entry) ? listFilesBelow(entry, wanted) : List.of(entry));
             }
         } catch (IOException _) {
-            throw new BadInventory(folder + " cannot be read. Check its owner and mode, or use sudo.");
+            throw new InventoryException(folder + " cannot be read. Check its owner and mode, or use sudo.");
         }
         return files;
     }
 
     /// Bytes that are not UTF-8 do no harm in a comment, and are refused in a value that is used.
-    private static String text(Path file) throws BadInventory {
+    private static String readText(Path file) throws InventoryException {
         try {
             if (!Files.isRegularFile(file) || Files.size(file) > LARGEST) {
-                throw new BadInventory(file
+                throw new InventoryException(file
                         + " is not a file, or is larger than 8 MiB. Name the inventory file that lists the hosts.");
             }
             var bytes = Files.readAllBytes(file);
@@ -173,12 +175,12 @@ final class InventoryFiles {
             return SavedText.withoutByteOrderMark(
                     new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
         } catch (IOException _) {
-            throw new BadInventory(file + " cannot be read. Check its owner and mode, or use sudo.");
+            throw new InventoryException(file + " cannot be read. Check its owner and mode, or use sudo.");
         }
     }
 
     /// JSON comes first, as in Ansible: it may be indented with tabs, and YAML may not.
-    private static JsonNode tree(Path file, String text) throws BadInventory {
+    private static JsonNode parseTree(Path file, String text) throws InventoryException {
         if (text.stripLeading().startsWith("{")) {
             try {
                 return new ObjectMapper().readTree(text);
@@ -190,23 +192,23 @@ final class InventoryFiles {
             return ForeignYaml.read(text, ForeignYaml.Twice.LAST_WINS);
         } catch (ForeignYaml.Malformed e) {
             throw SavedText.tab(text)
-                    .map(tab -> flawed(file, tab))
-                    .orElseGet(() -> new BadInventory(
+                    .map(tab -> errorForFlaw(file, tab))
+                    .orElseGet(() -> new InventoryException(
                             file + (e.line().isPresent() ? ":" + e.line().getAsInt() : "")
                                     + ": not valid YAML or JSON. Check quotes, brackets and indentation."));
         }
     }
 
-    private static BadInventory flawed(Path file, SavedText.Flaw flaw) {
-        return new BadInventory(file + ":" + flaw.line() + ": " + flaw.what() + "; " + flaw.instead());
+    private static InventoryException errorForFlaw(Path file, SavedText.Flaw flaw) {
+        return new InventoryException(file + ":" + flaw.line() + ": " + flaw.what() + "; " + flaw.instead());
     }
 
-    static BadInventory dynamic(Path file, String what) {
-        return new BadInventory(file + " " + what + ", which only Ansible can read. Save the output of"
+    static InventoryException needsAnsibleError(Path file, String what) {
+        return new InventoryException(file + " " + what + ", which only Ansible can read. Save the output of"
                 + " `ansible-inventory -i " + file + " --list`, and name that file.");
     }
 
-    private static String name(Path file) {
+    private static String fileName(Path file) {
         return String.valueOf(file.getFileName());
     }
 }

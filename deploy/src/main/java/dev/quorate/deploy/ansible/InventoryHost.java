@@ -30,22 +30,24 @@ public final class InventoryHost {
     }
 
     /// What Ansible hands to `ssh`: an address, or a name of ~/.ssh/config.
-    public Address sshName() throws BadInventory {
-        return address(
+    public Address sshName() throws InventoryException {
+        return parseAddress(
                 "ansible_host",
-                variables.first(BY_ENDPOINT, "ansible_ssh_host", "ansible_host").orElse(name));
+                variables
+                        .resolveFirst(BY_ENDPOINT, "ansible_ssh_host", "ansible_host")
+                        .orElse(name));
     }
 
     /// Where etcd is expected: Kubespray's `access_ip` or `ip`, else where Ansible logs in. `passedOver` hears of a
     /// variable that cannot be used while another can.
-    public Address etcdAddress(Consumer<String> passedOver) throws BadInventory {
+    public Address etcdAddress(Consumer<String> passedOver) throws InventoryException {
         for (var variable : OF_ETCD) {
             try {
-                var value = variables.first(BY_ENDPOINT, variable);
+                var value = variables.resolveFirst(BY_ENDPOINT, variable);
                 if (value.isPresent()) {
-                    return address(variable, value.get());
+                    return parseAddress(variable, value.get());
                 }
-            } catch (BadInventory e) {
+            } catch (InventoryException e) {
                 if (sshName().value().equals(name) && !name.contains(".")) {
                     throw e;
                 }
@@ -60,12 +62,12 @@ public final class InventoryHost {
         for (var variable : List.of("inventory_hostname", "access_ip", "ip", "ansible_ssh_host", "ansible_host")) {
             try {
                 if (variables
-                        .first("", variable)
+                        .resolveFirst("", variable)
                         .filter(address.value()::equalsIgnoreCase)
                         .isPresent()) {
                     return true;
                 }
-            } catch (BadInventory _) {
+            } catch (InventoryException _) {
                 // `etcdAddress` has told of it.
             }
         }
@@ -74,10 +76,10 @@ public final class InventoryHost {
 
     /// How Ansible logs in, as options of `ssh` in the order in which they win. Only those that say who logs in and by
     /// which way are taken, so that `ssh -G` runs and writes nothing. `leftOut` hears of what else matters.
-    public List<String> sshOptions(boolean withUser, Consumer<String> leftOut) throws BadInventory {
+    public List<String> sshOptions(boolean withUser, Consumer<String> leftOut) throws InventoryException {
         var options = new ArrayList<String>();
         if (withUser) {
-            checked(
+            resolveMatching(
                             "[A-Za-z_][\\w.-]{0,31}",
                             "a login",
                             "Name the login with --ssh-user.",
@@ -85,23 +87,29 @@ public final class InventoryHost {
                             "ansible_user")
                     .ifPresent(user -> options.add("-oUser=" + user));
         }
-        checked("[1-9]\\d{0,4}", "a port", BY_SSH_CONFIG, "ansible_ssh_port", "ansible_port")
+        resolveMatching("[1-9]\\d{0,4}", "a port", BY_SSH_CONFIG, "ansible_ssh_port", "ansible_port")
                 .ifPresent(port -> options.add("-oPort=" + port));
         try {
-            checked("[^\"\\p{Cntrl}]+", "a path", "", "ansible_ssh_private_key_file", "ansible_private_key_file")
+            resolveMatching(
+                            "[^\"\\p{Cntrl}]+",
+                            "a path",
+                            "",
+                            "ansible_ssh_private_key_file",
+                            "ansible_private_key_file")
                     .ifPresent(key -> options.add("-oIdentityFile=\"" + key + "\""));
-        } catch (BadInventory e) {
+        } catch (InventoryException e) {
             leftOut.accept(e.line() + "Your own ssh has to find that key.");
         }
-        options.addAll(0, arguments("ansible_ssh_args", leftOut));
-        options.addAll(arguments("ansible_ssh_common_args", leftOut));
-        options.addAll(arguments("ansible_ssh_extra_args", leftOut));
+        options.addAll(0, parseSshArguments("ansible_ssh_args", leftOut));
+        options.addAll(parseSshArguments("ansible_ssh_common_args", leftOut));
+        options.addAll(parseSshArguments("ansible_ssh_extra_args", leftOut));
         return options;
     }
 
-    private List<String> arguments(String variable, Consumer<String> leftOut) throws BadInventory {
-        var words = ShellWords.of(variables.first(BY_SSH_CONFIG, variable).orElse(""), false)
-                .orElseThrow(() -> variables.wrong(variable, "a quote is not closed", "Close it."));
+    private List<String> parseSshArguments(String variable, Consumer<String> leftOut) throws InventoryException {
+        var words = ShellWords.split(
+                        variables.resolveFirst(BY_SSH_CONFIG, variable).orElse(""), false)
+                .orElseThrow(() -> variables.invalidVariable(variable, "a quote is not closed", "Close it."));
         var options = new ArrayList<String>();
         for (var at = 0; at < words.size(); at++) {
             var word = words.get(at);
@@ -128,18 +136,20 @@ public final class InventoryHost {
         return options;
     }
 
-    private Optional<String> checked(String form, String kind, String instead, String... names) throws BadInventory {
-        var value = variables.first(instead, names);
+    private Optional<String> resolveMatching(String form, String kind, String instead, String... names)
+            throws InventoryException {
+        var value = variables.resolveFirst(instead, names);
         if (value.isPresent() && !value.get().matches(form)) {
-            throw variables.wrong(names[names.length - 1], "it is not " + kind + commentHint(value.get()), instead);
+            throw variables.invalidVariable(
+                    names[names.length - 1], "it is not " + kind + commentHint(value.get()), instead);
         }
         return value;
     }
 
-    private Address address(String variable, String text) throws BadInventory {
+    private Address parseAddress(String variable, String text) throws InventoryException {
         var bare = text.replaceFirst("^\\[(.*)]$", "$1");
         if (!Address.isValid(bare)) {
-            throw variables.wrong(variable, "it is not an address" + commentHint(text), BY_ENDPOINT);
+            throw variables.invalidVariable(variable, "it is not an address" + commentHint(text), BY_ENDPOINT);
         }
         return new Address(bare);
     }

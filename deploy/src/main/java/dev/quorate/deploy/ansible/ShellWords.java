@@ -9,7 +9,7 @@ final class ShellWords {
     private ShellWords() {}
 
     /// Returns empty if a quote is not closed. `comments`: a `#` outside quotes ends the line, even within a word.
-    static Optional<List<String>> of(String line, boolean comments) {
+    static Optional<List<String>> split(String line, boolean comments) {
         var words = new ArrayList<String>();
         var word = new StringBuilder();
         var begun = false;

@@ -3,7 +3,7 @@ package dev.quorate.deploy.setup;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.deploy.ansible.AnsibleInventory;
-import dev.quorate.deploy.ansible.BadInventory;
+import dev.quorate.deploy.ansible.InventoryException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -31,7 +31,7 @@ final class FromInventory {
             var inventory = AnsibleInventory.read(hints.inventory().get(), Discovery.MOST_ENDPOINTS);
             inventory.unread().stream().limit(5).forEach(why -> dialog.say("Left out of the inventory: " + why));
             return inventory;
-        } catch (BadInventory e) {
+        } catch (InventoryException e) {
             if (hints.endpoints().isEmpty()) {
                 throw new CannotSetUp(e.line());
             }
@@ -47,7 +47,7 @@ final class FromInventory {
                 var address = host.etcdAddress(this::say).value();
                 addresses.add(address.contains(":") ? "[" + address + "]" : address);
             }
-        } catch (BadInventory e) {
+        } catch (InventoryException e) {
             throw new CannotSetUp(e.line());
         }
         return List.copyOf(addresses);
@@ -56,17 +56,17 @@ final class FromInventory {
     /// The login as Ansible would make it: its options first, then ~/.ssh/config under the name that it uses.
     OpenSsh.Login login(OpenSsh ssh, Address member, Optional<String> user) throws CannotSetUp, InterruptedException {
         try {
-            var host = inventory.at(member);
+            var host = inventory.findHost(member);
             return host.isPresent()
                     ? ssh.login(member, user, host.get().sshName(), host.get().sshOptions(user.isEmpty(), this::say))
                     : ssh.login(member, user, member, shared(member, user.isEmpty()));
-        } catch (BadInventory e) {
+        } catch (InventoryException e) {
             throw new CannotSetUp(e.line());
         }
     }
 
     /// A member may advertise an address that the inventory does not have. What all hosts share holds for it too.
-    private List<String> shared(Address member, boolean withUser) throws BadInventory {
+    private List<String> shared(Address member, boolean withUser) throws InventoryException {
         var all = new ArrayList<List<String>>();
         for (var host : inventory.hosts()) {
             all.add(host.sshOptions(withUser, this::say));

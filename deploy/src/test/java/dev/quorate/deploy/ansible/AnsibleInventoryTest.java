@@ -59,7 +59,7 @@ final class AnsibleInventoryTest {
                         [all:vars]
                         net='10.0.1' # lab
                         """})
-    void an_inventory_gives_the_hosts_of_etcd_however_it_was_saved(String text) throws IOException, BadInventory {
+    void an_inventory_gives_the_hosts_of_etcd_however_it_was_saved(String text) throws IOException, InventoryException {
         var file = folder.resolve("hosts");
         var windows = text.replace("\n", "\r\n");
         for (var bytes : List.of(
@@ -102,20 +102,20 @@ final class AnsibleInventoryTest {
     @MethodSource("refusals")
     void a_refusal_names_its_cause_and_no_value(String cause, String text) {
         assertThatThrownBy(() -> addresses(write("hosts", text)))
-                .isInstanceOf(BadInventory.class)
+                .isInstanceOf(InventoryException.class)
                 .hasMessageContaining(cause)
                 .hasMessageNotContaining("s3cret");
     }
 
     @Test
-    void a_fact_gives_way_to_the_address_of_the_login_with_a_word() throws IOException, BadInventory {
+    void a_fact_gives_way_to_the_address_of_the_login_with_a_word() throws IOException, InventoryException {
         assertThat(addresses(write("hosts", "[etcd]\nn1 ip={{ansible_eth0.ipv4.address}} ansible_host=10.0.1.1")))
                 .containsExactly("10.0.1.1");
         assertThat(remarks).singleElement().asString().contains("ip of n1");
     }
 
     @Test
-    void a_folder_is_read_without_running_or_decrypting_anything() throws IOException, BadInventory {
+    void a_folder_is_read_without_running_or_decrypting_anything() throws IOException, InventoryException {
         write("inventory.ini", "[etcd]\nn1");
         write("group_vars/all/vault.yml", "$ANSIBLE_VAULT;1.1;AES256\n6162");
         write("host_vars/n1.yml", "ansible_host: 10.0.1.1");
@@ -132,7 +132,8 @@ final class AnsibleInventoryTest {
     }
 
     @Test
-    void ssh_gets_who_logs_in_and_by_which_way_and_nothing_that_runs_or_writes() throws IOException, BadInventory {
+    void ssh_gets_who_logs_in_and_by_which_way_and_nothing_that_runs_or_writes()
+            throws IOException, InventoryException {
         var host = AnsibleInventory.read(write("hosts", """
             [etcd]
             n1:2222 ansible_user="{{ lookup('env', 'USER') }}"
@@ -146,7 +147,7 @@ final class AnsibleInventoryTest {
         assertThatThrownBy(() -> host.sshOptions(true, remarks::add)).hasMessageContaining("--ssh-user");
     }
 
-    private List<String> addresses(Path source) throws BadInventory {
+    private List<String> addresses(Path source) throws InventoryException {
         var addresses = new ArrayList<String>();
         for (var host : AnsibleInventory.read(source, 20).hosts()) {
             addresses.add(host.etcdAddress(remarks::add).value());

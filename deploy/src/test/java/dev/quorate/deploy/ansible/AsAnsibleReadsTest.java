@@ -48,7 +48,7 @@ final class AsAnsibleReadsTest {
         assertThat(ours(listed)).as("what --list printed").isEqualTo(expected);
     }
 
-    private static Map<String, Map<String, String>> ours(Path source) throws BadInventory {
+    private static Map<String, Map<String, String>> ours(Path source) throws InventoryException {
         var files = new InventoryFiles(source);
         var hosts = new TreeMap<String, Map<String, String>>();
         for (var host : AnsibleInventory.read(source, 100).hosts()) {

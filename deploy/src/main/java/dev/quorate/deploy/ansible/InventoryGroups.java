@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// The groups and hosts that the files of one inventory declare, with the variables that stand in those files.
-final class Groups {
+final class InventoryGroups {
     static final String ALL = "all";
     private static final String PRIORITY = "ansible_group_priority";
     private static final int MOST_ENTRIES = 1_000_000;
@@ -33,9 +33,9 @@ final class Groups {
     private final Map<String, Integer> depths = new HashMap<>();
     private int entries;
 
-    Groups() {
-        group(ALL);
-        group("ungrouped");
+    InventoryGroups() {
+        getOrCreateGroup(ALL);
+        getOrCreateGroup("ungrouped");
     }
 
     Set<String> names() {
@@ -46,111 +46,113 @@ final class Groups {
         return !hosts.isEmpty();
     }
 
-    void declare(String group) throws BadInventory {
-        count(1);
-        group(group);
+    void declareGroup(String group) throws InventoryException {
+        countEntries(1);
+        getOrCreateGroup(group);
     }
 
-    void addChild(String parent, String child) throws BadInventory {
-        count(1);
-        group(parent).children.add(child);
-        group(child).parents.add(parent);
+    void addChild(String parent, String child) throws InventoryException {
+        countEntries(1);
+        getOrCreateGroup(parent).children.add(child);
+        getOrCreateGroup(child).parents.add(parent);
     }
 
     /// The port in a pattern counts only where the host is first named.
-    void addHosts(String group, HostPattern pattern, Map<String, JsonNode> variables) throws BadInventory {
+    void addHosts(String group, HostPattern pattern, Map<String, JsonNode> variables) throws InventoryException {
         for (var name : pattern.names()) {
-            count(1 + variables.size());
+            countEntries(1 + variables.size());
             if (!hosts.containsKey(name)) {
-                pattern.port().ifPresent(port -> own(name).put("ansible_port", new IntNode(port)));
+                pattern.port().ifPresent(port -> hostVariables(name).put("ansible_port", new IntNode(port)));
             }
-            own(name).putAll(variables);
-            group(group).hosts.add(name);
+            hostVariables(name).putAll(variables);
+            getOrCreateGroup(group).hosts.add(name);
         }
     }
 
-    void set(String group, String variable, JsonNode value) throws BadInventory {
-        count(1);
+    void setVariable(String group, String variable, JsonNode value) throws InventoryException {
+        countEntries(1);
         if (variable.equals(PRIORITY)) {
-            group(group).priority = value.asInt(1);
+            getOrCreateGroup(group).priority = value.asInt(1);
         } else {
-            group(group).variables.put(variable, value);
+            getOrCreateGroup(group).variables.put(variable, value);
         }
     }
 
-    Map<String, JsonNode> own(String host) {
+    Map<String, JsonNode> hostVariables(String host) {
         return hosts.computeIfAbsent(host, _ -> new HashMap<>());
     }
 
-    Map<String, JsonNode> variablesOf(String group) {
-        return group(group).variables;
+    Map<String, JsonNode> groupVariables(String group) {
+        return getOrCreateGroup(group).variables;
     }
 
     /// With those of its children.
     List<String> hostsOf(String top) {
-        return reached(List.of(top), group -> group.children).stream()
-                .flatMap(name -> group(name).hosts.stream())
+        return collectReachable(List.of(top), group -> group.children).stream()
+                .flatMap(name -> getOrCreateGroup(name).hosts.stream())
                 .distinct()
                 .toList();
     }
 
     /// The groups of a host, from the weakest to the strongest: `all`, then by depth, priority and name.
-    List<String> groupsOf(String host) throws BadInventory {
+    List<String> groupsOf(String host) throws InventoryException {
         var direct = groups.keySet().stream()
-                .filter(name -> !name.equals("ungrouped") && group(name).hosts.contains(host))
+                .filter(name -> !name.equals("ungrouped")
+                        && getOrCreateGroup(name).hosts.contains(host))
                 .toList();
-        var names = new ArrayList<>(reached(direct, group -> group.parents));
+        var names = new ArrayList<>(collectReachable(direct, group -> group.parents));
         names.remove(ALL);
         var depth = new HashMap<String, Integer>();
         for (var name : names) {
-            depth.put(name, depth(name, 0));
+            depth.put(name, computeDepth(name, 0));
         }
         names.sort(Comparator.<String>comparingInt(name -> depth.getOrDefault(name, 0))
-                .thenComparingInt(name -> group(name).priority)
+                .thenComparingInt(name -> getOrCreateGroup(name).priority)
                 .thenComparing(Comparator.naturalOrder()));
         names.addFirst(ALL);
         return names;
     }
 
     /// The longest way up to `all`.
-    private int depth(String name, int below) throws BadInventory {
+    private int computeDepth(String name, int below) throws InventoryException {
         if (name.equals(ALL) || depths.containsKey(name)) {
             return depths.getOrDefault(name, 0);
         }
         if (below > DEEPEST) {
-            throw new BadInventory("The inventory's group " + name + " is its own child, or lies more than " + DEEPEST
-                    + " groups deep. Correct its `children`.");
+            throw new InventoryException("The inventory's group " + name + " is its own child, or lies more than "
+                    + DEEPEST + " groups deep. Correct its `children`.");
         }
         var deepest = 0;
-        for (var parent : group(name).parents) {
-            deepest = Math.max(deepest, depth(parent, below + 1));
+        for (var parent : getOrCreateGroup(name).parents) {
+            deepest = Math.max(deepest, computeDepth(parent, below + 1));
         }
         depths.put(name, deepest + 1);
         return deepest + 1;
     }
 
-    private Set<String> reached(List<String> start, Function<Group, Set<String>> next) {
+    private Set<String> collectReachable(List<String> start, Function<Group, Set<String>> next) {
         var ahead = new ArrayDeque<>(start);
         var seen = new LinkedHashSet<String>();
         while (!ahead.isEmpty()) {
             var name = ahead.pop();
             if (seen.add(name)) {
-                ahead.addAll(next.apply(group(name)));
+                ahead.addAll(next.apply(getOrCreateGroup(name)));
             }
         }
         return seen;
     }
 
-    private Group group(String name) {
+    private Group getOrCreateGroup(String name) {
         return groups.computeIfAbsent(name, _ -> new Group());
     }
 
     /// Ranges and aliases let a small file declare very much.
-    private void count(int more) throws BadInventory {
+    private void countEntries(int more) throws InventoryException {
         entries += more;
         if (entries > MOST_ENTRIES) {
-            throw new BadInventory("The inventory has more than a million hosts, groups and variables. Name a member"
-                    + " instead, with --endpoints HOST.");
+            throw new InventoryException(
+                    "The inventory has more than a million hosts, groups and variables. Name a member"
+                            + " instead, with --endpoints HOST.");
         }
     }
 }

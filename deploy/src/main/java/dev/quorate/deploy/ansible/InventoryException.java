@@ -3,10 +3,10 @@ package dev.quorate.deploy.ansible;
 import dev.quorate.core.notice.TextEscaper;
 
 /// Why an inventory cannot be used, and what to do, in one line.
-public final class BadInventory extends Exception {
+public final class InventoryException extends Exception {
     private static final long serialVersionUID = 1;
 
-    BadInventory(String line) {
+    InventoryException(String line) {
         super(TextEscaper.escapeLine(line));
     }
 
