@@ -7,7 +7,7 @@ import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.snapshot.IoErrorText;
 import dev.quorate.core.snapshot.SnapshotSchedule;
-import dev.quorate.deploy.backup.BackupWiring;
+import dev.quorate.deploy.wiring.SnapshotWiring;
 import dev.quorate.snapshot.EncryptedStorage;
 import dev.quorate.snapshot.EtcdPrograms;
 import dev.quorate.snapshot.S3FileStorage;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks what a cluster's scheduled snapshots need: the programs for a restore test, and the off-site storage.
-record BackupFindings(BackupWiring wiring, ClusterState seen) {
+record BackupFindings(SnapshotWiring wiring, ClusterState seen) {
 
     List<CheckLine> findings() throws InterruptedException {
         var findings = new ArrayList<CheckLine>();
@@ -26,7 +26,7 @@ record BackupFindings(BackupWiring wiring, ClusterState seen) {
                 about(words(wiring.cluster().snapshots().orElseThrow().schedule()))));
         drill().ifPresent(findings::add);
         try {
-            var place = wiring.secondPlace();
+            var place = wiring.createOffSiteStorage();
             if (place.isPresent()) {
                 findings.add(tried(place.get()));
             }
@@ -53,7 +53,7 @@ record BackupFindings(BackupWiring wiring, ClusterState seen) {
         if (version.get().generation() == Generation.V2) {
             return Optional.of(CheckLine.fail(about("etcd 2 has none"), "remove `snapshots` from this cluster"));
         }
-        return Optional.of(wiring.programs()
+        return Optional.of(wiring.etcdPrograms()
                 .findToolset(version.get())
                 .map(toolset ->
                         CheckLine.ok(about("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))

@@ -6,9 +6,9 @@ import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.access.StallAwareDeadline;
 import dev.quorate.core.port.Clock;
-import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.wiring.SnapshotWiring;
 import dev.quorate.http.paging.WebClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,7 +137,7 @@ public final class Checkup {
         if (settings.flatMap(ClusterSettings::snapshots).isEmpty()) {
             return List.of();
         }
-        var wiring = new BackupWiring(configuration.store().folder(), settings.orElseThrow(), clock);
+        var wiring = new SnapshotWiring(configuration.store().folder(), settings.orElseThrow(), clock);
         return new BackupFindings(wiring, connected.testEndpoints(clock, deadline)).findings();
     }
 

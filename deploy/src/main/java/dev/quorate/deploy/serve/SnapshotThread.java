@@ -5,8 +5,8 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotScheduler;
-import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.wiring.SnapshotWiring;
 import dev.quorate.snapshot.LocalRestoreTester;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class SnapshotThread implements AutoCloseable {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration TO_END = Duration.ofSeconds(5);
 
-    private final List<BackupWiring> wirings;
+    private final List<SnapshotWiring> wirings;
     private final SnapshotScheduler snapshotScheduler;
     private final Clock clock;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
@@ -41,12 +41,12 @@ final class SnapshotThread implements AutoCloseable {
             Clock clock) {
         this.clock = clock;
         wirings = configuration.clusters().stream()
-                .map(cluster -> new BackupWiring(configuration.store().folder(), cluster, clock))
+                .map(cluster -> new SnapshotWiring(configuration.store().folder(), cluster, clock))
                 .toList();
         var backups = new ArrayList<SnapshotPorts>();
         try {
             for (var at = 0; at < clusters.size(); at++) {
-                backups.add(wirings.get(at).backups(clusters.get(at).etcd()));
+                backups.add(wirings.get(at).createPorts(clusters.get(at).etcd()));
             }
         } catch (IOException e) {
             throw new CannotStart(String.valueOf(e.getMessage()), e);
@@ -73,11 +73,11 @@ final class SnapshotThread implements AutoCloseable {
         }
     }
 
-    private static void sweep(BackupWiring wiring) {
+    private static void sweep(SnapshotWiring wiring) {
         try {
-            LocalRestoreTester.deleteLeftovers(wiring.drills());
+            LocalRestoreTester.deleteLeftovers(wiring.restoreTestFolder());
         } catch (IOException e) {
-            LOG.warn("what an earlier restore test left in {} cannot be removed", wiring.drills(), e);
+            LOG.warn("what an earlier restore test left in {} cannot be removed", wiring.restoreTestFolder(), e);
         }
     }
 

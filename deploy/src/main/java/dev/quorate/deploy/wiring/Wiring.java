@@ -5,7 +5,6 @@ import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.redaction.Redactor;
-import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.ClusterSettings.Login;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
@@ -58,7 +57,7 @@ public record Wiring(Path folder, Clock clock, Redactor redaction, EventLoops lo
         var access = new EtcdAccess(
                 cluster.tls().map(Wiring::tls),
                 cluster.auth().map(this::login),
-                BackupWiring.folderOf(folder, cluster),
+                SnapshotWiring.snapshotFolder(folder, cluster),
                 loops,
                 tunnel(cluster));
         return new EtcdByGeneration(access, clock);

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.backup;
+package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
@@ -27,28 +27,28 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /// Makes the ports for one cluster's snapshots, without using them. `store` is the bot's own folder.
-public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
+public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
 
-    public static Path folderOf(Path store, ClusterSettings cluster) {
+    public static Path snapshotFolder(Path store, ClusterSettings cluster) {
         return store.resolve("snapshots").resolve(cluster.inventory().name().value());
     }
 
-    public SnapshotPorts backups(SnapshotReader etcd) throws IOException {
+    public SnapshotPorts createPorts(SnapshotReader etcd) throws IOException {
         return new SnapshotPorts(
                 cluster.inventory().name(),
                 cluster.snapshots().map(SnapshotSettings::schedule),
                 new SnapshotSource(etcd, cluster.inventory().endpoints()),
-                new SnapshotDirectory(folderOf(store, cluster)),
-                new LocalRestoreTester(drills(), programs(), clock),
-                secondPlace().map(OffSiteStorage.class::cast));
+                new SnapshotDirectory(snapshotFolder(store, cluster)),
+                new LocalRestoreTester(restoreTestFolder(), etcdPrograms(), clock),
+                createOffSiteStorage().map(OffSiteStorage.class::cast));
     }
 
     /// Beside the snapshots, so that it is on the disk whose space is watched.
-    public Path drills() {
-        return folderOf(store, cluster).resolve(".drills");
+    public Path restoreTestFolder() {
+        return snapshotFolder(store, cluster).resolve(".drills");
     }
 
-    public EtcdPrograms programs() {
+    public EtcdPrograms etcdPrograms() {
         return new EtcdPrograms(cluster.snapshots()
                 .map(SnapshotSettings::programs)
                 .filter(folders -> !folders.isEmpty())
@@ -59,7 +59,7 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
                         .toList()));
     }
 
-    public Optional<EncryptedStorage> secondPlace() throws IOException {
+    public Optional<EncryptedStorage> createOffSiteStorage() throws IOException {
         var to = cluster.snapshots().flatMap(SnapshotSettings::copyTo);
         if (to.isEmpty()) {
             return Optional.empty();
@@ -69,10 +69,10 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
         var keys = keyFile.isPresent()
                 ? keyFile.get().as(text -> AgeKeys.of(text, recipients))
                 : AgeKeys.of("", recipients);
-        return Optional.of(new EncryptedStorage(shelf(to.get().target()), keys));
+        return Optional.of(new EncryptedStorage(createTarget(to.get().target()), keys));
     }
 
-    private FileStorage shelf(SnapshotSettings.Target target) {
+    private FileStorage createTarget(SnapshotSettings.Target target) {
         var name = cluster.inventory().name().value();
         return switch (target) {
             case SnapshotSettings.Folder(var path) -> new FolderFileStorage(path, name);
@@ -83,7 +83,7 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
                                 s3.bucket(),
                                 s3.prefix(),
                                 s3.region(),
-                                new S3Credentials(() -> source(s3)),
+                                new S3Credentials(() -> credentialSource(s3)),
                                 () -> Network.of(
                                         System.getenv(),
                                         s3.caFile().or(() -> new AwsEnvironment(System.getenv()).caBundle())),
@@ -92,21 +92,21 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
         };
     }
 
-    private static CredentialSource source(SnapshotSettings.S3 s3) throws IOException {
+    private static CredentialSource credentialSource(SnapshotSettings.S3 s3) throws IOException {
         return switch (s3.login()) {
             case SnapshotSettings.Key(var id, var secret, var token) ->
                 new CredentialSource.Stored(
                         "`access-key-id` and `secret-key-file`",
                         () -> new S3AccessKey(
                                 id,
-                                secret.as(BackupWiring::notEmpty),
-                                token.isPresent() ? token.get().as(BackupWiring::notEmpty) : ""));
+                                secret.as(SnapshotWiring::requireNotEmpty),
+                                token.isPresent() ? token.get().as(SnapshotWiring::requireNotEmpty) : ""));
             case SnapshotSettings.Provided(var by) ->
                 new AwsEnvironment(System.getenv()).credentialSource(by, s3.region());
         };
     }
 
-    private static String notEmpty(String secret) {
+    private static String requireNotEmpty(String secret) {
         if (secret.isEmpty()) {
             throw new IllegalArgumentException("empty");
         }
