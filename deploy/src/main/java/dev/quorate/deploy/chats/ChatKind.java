@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 ///
 /// - `name`: as used in keys, accounts and rooms, such as `slack`
 /// - `reader`: reads its section under `chats`
-public record ChatKind(String name, Ids accounts, Ids rooms, Function<YamlField, ChatService> reader) {
+public record ChatKind(String name, IdFormat accounts, IdFormat rooms, Function<YamlField, ChatService> reader) {
     public static List<ChatKind> all() {
         return List.of(SlackService.KIND, DiscordService.KIND, MattermostService.KIND);
     }
 
     /// The format of an ID. `example` is shown when a configured value does not match.
-    public record Ids(Pattern pattern, String example) {
-        public boolean fit(String id) {
+    public record IdFormat(Pattern pattern, String example) {
+        public boolean matches(String id) {
             return pattern.matcher(id).matches();
         }
     }

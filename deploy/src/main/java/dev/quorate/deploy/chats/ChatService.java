@@ -25,7 +25,7 @@ public interface ChatService {
     String name();
 
     /// Returns the text for the bot's "ready" line, such as `Slack by socket`.
-    String words();
+    String describe();
 
     List<SecretFile> secrets();
 
@@ -33,12 +33,12 @@ public interface ChatService {
     Connection connect(Dependencies dependencies, Engine engine) throws IOException;
 
     /// Creates a standby's receive-only connection. Returns empty if only one bot can be connected.
-    default Optional<Connection> standbyListener(Dependencies dependencies) throws IOException {
+    default Optional<Connection> connectAsStandby(Dependencies dependencies) throws IOException {
         return Optional.empty();
     }
 
     /// Tests the configured settings without posting anything. `rooms` are the IDs of this chat's rooms.
-    List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException;
+    List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException;
 
     /// What a chat needs from the bot.
     ///
@@ -50,7 +50,7 @@ public interface ChatService {
             Function<RunProgress, Url> via,
             Clock clock,
             Optional<WebPageAddress> page) {
-        RemoteChat.Dependencies of(String chat) {
+        RemoteChat.Dependencies forChat(String chat) {
             return new RemoteChat.Dependencies(store, request -> approvers.apply(chat, request), via, clock, page);
         }
     }

@@ -21,15 +21,16 @@ import java.util.stream.Stream;
 /// - `guilds`: events from any other guild are ignored
 /// - `apiUrl`: the base of the REST API, with a trailing slash
 /// - `gatewayUrl`: overrides Discord's own
-record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optional<String> gatewayUrl, WayOut way)
+record DiscordService(
+        SecretFile token, Set<String> guilds, String apiUrl, Optional<String> gatewayUrl, OutboundNetwork way)
         implements ChatService {
     private static final String OWN = "https://discord.com/api/v10/";
     private static final Pattern ID = Pattern.compile("[0-9]{15,20}");
 
     static final ChatKind KIND = new ChatKind(
             "discord",
-            new ChatKind.Ids(ID, "a user id such as \"80351110224678912\""),
-            new ChatKind.Ids(ID, "discord:1098765432109876543"),
+            new ChatKind.IdFormat(ID, "a user id such as \"80351110224678912\""),
+            new ChatKind.IdFormat(ID, "discord:1098765432109876543"),
             DiscordService::read);
 
     DiscordService {
@@ -51,7 +52,7 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
                 Set.copyOf(guilds.texts(example)),
                 section.base("api-url").orElse(OWN),
                 section.find("gateway-url").map(url -> url.url("wss", "ws")),
-                WayOut.read(section));
+                OutboundNetwork.read(section));
     }
 
     @Override
@@ -60,7 +61,7 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     }
 
     @Override
-    public String words() {
+    public String describe() {
         return "Discord";
     }
 
@@ -72,17 +73,17 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     @Override
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
         var discord = new DiscordChat(
-                new DiscordSettings(apiUrl, gatewayUrl, token.as(DiscordToken::new), guilds, way.network()),
+                new DiscordSettings(apiUrl, gatewayUrl, token.as(DiscordToken::new), guilds, way.createNetwork()),
                 new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
-                dependencies.of(name()));
+                dependencies.forChat(name()));
         return new Connection("Discord", discord, discord::start, discord::close);
     }
 
     @Override
-    public List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException {
+    public List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException {
         var gateway =
                 gatewayUrl.or(() -> Optional.of(DiscordGateway.Address.OWN).filter(_ -> apiUrl.equals(OWN)));
-        return way.examine(
+        return way.checkConnectivity(
                 Stream.concat(Stream.of(apiUrl), gateway.stream()).toList(),
                 network -> DiscordSetupCheck.run(apiUrl, network, token.as(DiscordToken::new), guilds, rooms, clock));
     }

@@ -18,12 +18,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The Mattermost settings from the configuration.
-record MattermostService(String url, Optional<String> socketUrl, SecretFile token, WayOut way) implements ChatService {
+record MattermostService(String url, Optional<String> socketUrl, SecretFile token, OutboundNetwork way)
+        implements ChatService {
     private static final Pattern ID = Pattern.compile("[a-z0-9]{26}");
     static final ChatKind KIND = new ChatKind(
             "mattermost",
-            new ChatKind.Ids(ID, "a user id such as 9tq4xk1mfjg6ursb3hzw8ycdoe"),
-            new ChatKind.Ids(ID, "mattermost:4xp9fdt77pncbef59f4k1qe83o"),
+            new ChatKind.IdFormat(ID, "a user id such as 9tq4xk1mfjg6ursb3hzw8ycdoe"),
+            new ChatKind.IdFormat(ID, "mattermost:4xp9fdt77pncbef59f4k1qe83o"),
             MattermostService::read);
 
     private static ChatService read(YamlField field) {
@@ -33,7 +34,7 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
                 section.base("url").orElseThrow(),
                 section.find("socket-url").map(url -> url.url("wss", "ws")),
                 section.secret("token-file", "mattermost-token"),
-                WayOut.read(section));
+                OutboundNetwork.read(section));
     }
 
     @Override
@@ -42,7 +43,7 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
     }
 
     @Override
-    public String words() {
+    public String describe() {
         return "Mattermost";
     }
 
@@ -53,18 +54,18 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
 
     @Override
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
-        var chat = new MattermostChat(settings(way.network()), dependencies.of(name()));
-        return new Connection(words(), chat, chat::start, chat::close);
+        var chat = new MattermostChat(readSettings(way.createNetwork()), dependencies.forChat(name()));
+        return new Connection(describe(), chat, chat::start, chat::close);
     }
 
     @Override
-    public List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException {
-        return way.examine(
-                Stream.concat(Stream.of(url), socketUrl.stream()).toList(), network -> channels(rooms, network));
+    public List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException {
+        return way.checkConnectivity(
+                Stream.concat(Stream.of(url), socketUrl.stream()).toList(), network -> checkChannels(rooms, network));
     }
 
-    private List<SetupCheckResult> channels(List<String> rooms, Network network) throws IOException {
-        try (var directory = new MattermostDirectory(settings(network))) {
+    private List<SetupCheckResult> checkChannels(List<String> rooms, Network network) throws IOException {
+        try (var directory = new MattermostDirectory(readSettings(network))) {
             return rooms.stream()
                     .map(room -> directory
                             .checkBotAccess(room)
@@ -74,7 +75,7 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
         }
     }
 
-    private MattermostSettings settings(Network network) throws IOException {
+    private MattermostSettings readSettings(Network network) throws IOException {
         return token.as(secret -> new MattermostSettings(url, socketUrl, secret, network));
     }
 }

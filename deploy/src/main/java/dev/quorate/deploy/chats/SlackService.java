@@ -19,11 +19,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// - `apiUrl`: the base of the Web API, with a slash at its end
-record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) implements ChatService {
+record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwork way) implements ChatService {
     static final ChatKind KIND = new ChatKind(
             "slack",
-            new ChatKind.Ids(Pattern.compile("[UW][A-Z0-9]{2,20}"), "a member id such as U024BE7LH"),
-            new ChatKind.Ids(Pattern.compile("[CDG][A-Z0-9]{2,20}"), "slack:C024BE91L"),
+            new ChatKind.IdFormat(Pattern.compile("[UW][A-Z0-9]{2,20}"), "a member id such as U024BE7LH"),
+            new ChatKind.IdFormat(Pattern.compile("[CDG][A-Z0-9]{2,20}"), "slack:C024BE91L"),
             SlackService::read);
 
     private static final String OWN = "https://slack.com/api/";
@@ -33,10 +33,10 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
         SecretFile secret();
     }
 
-    private record Socket(SecretFile secret) implements Mode {}
+    private record SocketMode(SecretFile secret) implements Mode {}
 
     /// `listen` is HOST:PORT, with an IPv6 address in brackets.
-    private record Http(String listen, SecretFile secret) implements Mode {
+    private record HttpMode(String listen, SecretFile secret) implements Mode {
         InetSocketAddress address() {
             var colon = listen.lastIndexOf(':');
             var host = listen.substring(0, colon).replaceAll("^\\[|]$", "");
@@ -49,35 +49,35 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
                 "mode", "bot-token-file", "app-token-file", "listen", "signing-secret-file", "api-url", CaFile.KEY));
         var mode = section.need("mode", "socket");
         var read = switch (mode.text("socket or http")) {
-            case "socket" -> socket(section);
-            case "http" -> http(section);
+            case "socket" -> readSocketMode(section);
+            case "http" -> readHttpMode(section);
             default -> throw mode.wrong("unknown value; write socket or http");
         };
         return new SlackService(
                 read,
                 section.secret("bot-token-file", "slack-bot"),
                 section.base("api-url").orElse(OWN),
-                WayOut.read(section));
+                OutboundNetwork.read(section));
     }
 
-    private static Mode socket(Section section) {
-        refuse(section, "listen", "http");
-        refuse(section, "signing-secret-file", "http");
-        return new Socket(section.secret("app-token-file", "slack-app"));
+    private static Mode readSocketMode(Section section) {
+        rejectKey(section, "listen", "http");
+        rejectKey(section, "signing-secret-file", "http");
+        return new SocketMode(section.secret("app-token-file", "slack-app"));
     }
 
-    private static Mode http(Section section) {
-        refuse(section, "app-token-file", "socket");
+    private static Mode readHttpMode(Section section) {
+        rejectKey(section, "app-token-file", "socket");
         var example = "127.0.0.1:8080";
         var listen = section.need("listen", example);
         var match = LISTEN.matcher(listen.text(example));
         if (!match.matches() || Integer.parseInt(match.group(1)) > 65535) {
             throw listen.wrong("not HOST:PORT; write one such as " + example);
         }
-        return new Http(match.group(), section.secret("signing-secret-file", "slack-signing"));
+        return new HttpMode(match.group(), section.secret("signing-secret-file", "slack-signing"));
     }
 
-    private static void refuse(Section section, String key, String mode) {
+    private static void rejectKey(Section section, String key, String mode) {
         section.find(key).ifPresent(field -> {
             throw field.wrong("only mode: " + mode + " uses it; remove the key or write mode: " + mode);
         });
@@ -89,10 +89,10 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
     }
 
     @Override
-    public String words() {
+    public String describe() {
         return switch (mode) {
-            case Socket _ -> "Slack by socket";
-            case Http(var listen, _) -> "Slack by HTTP at " + listen;
+            case SocketMode _ -> "Slack by socket";
+            case HttpMode(var listen, _) -> "Slack by HTTP at " + listen;
         };
     }
 
@@ -103,48 +103,50 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
 
     @Override
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
-        var slack = chat(dependencies);
+        var slack = createChat(dependencies);
         return new Connection("Slack", slack, handler -> slack.start(handler, SlackMenus.of(engine)), slack::close);
     }
 
     /// Over HTTP, Slack may call any bot. In socket mode only the leader connects.
     @Override
-    public Optional<Connection> standbyListener(Dependencies dependencies) throws IOException {
-        if (mode instanceof Socket) {
+    public Optional<Connection> connectAsStandby(Dependencies dependencies) throws IOException {
+        if (mode instanceof SocketMode) {
             return Optional.empty();
         }
-        var slack = chat(dependencies);
+        var slack = createChat(dependencies);
         return Optional.of(
                 new Connection("Slack", slack, handler -> slack.listen(handler, SlackMenus.NONE), slack::close));
     }
 
-    private SlackChat chat(Dependencies dependencies) throws IOException {
+    private SlackChat createChat(Dependencies dependencies) throws IOException {
         var secret = mode.secret().as(SlackToken::new);
         var settings = new SlackSettings(
                 apiUrl,
                 botToken.as(SlackToken::new),
                 switch (mode) {
-                    case Socket _ -> new SlackSettings.Mode.Socket(secret);
-                    case Http http -> new SlackSettings.Mode.Http(http.address(), secret);
+                    case SocketMode _ -> new SlackSettings.Mode.Socket(secret);
+                    case HttpMode http -> new SlackSettings.Mode.Http(http.address(), secret);
                 },
-                way.network());
-        return new SlackChat(settings, dependencies.of(name()));
+                way.createNetwork());
+        return new SlackChat(settings, dependencies.forChat(name()));
     }
 
     @Override
-    public List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException {
-        var appToken =
-                mode instanceof Socket(var file) ? Optional.of(file.as(SlackToken::new)) : Optional.<SlackToken>empty();
-        return way.examine(
-                urls(), network -> SlackSetupCheck.run(apiUrl, network, botToken.as(SlackToken::new), appToken, rooms));
+    public List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException {
+        var appToken = mode instanceof SocketMode(var file)
+                ? Optional.of(file.as(SlackToken::new))
+                : Optional.<SlackToken>empty();
+        return way.checkConnectivity(
+                urlsToCheck(),
+                network -> SlackSetupCheck.run(apiUrl, network, botToken.as(SlackToken::new), appToken, rooms));
     }
 
     /// Slack hands out addresses on other hosts for files and sockets, which a proxy may not allow.
-    private List<String> urls() {
+    private List<String> urlsToCheck() {
         if (!apiUrl.equals(OWN)) {
             return List.of(apiUrl);
         }
         var files = "https://files.slack.com/";
-        return mode instanceof Socket ? List.of(OWN, files, "wss://wss-primary.slack.com/") : List.of(OWN, files);
+        return mode instanceof SocketMode ? List.of(OWN, files, "wss://wss-primary.slack.com/") : List.of(OWN, files);
     }
 }

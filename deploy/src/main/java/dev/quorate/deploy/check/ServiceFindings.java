@@ -26,7 +26,8 @@ final class ServiceFindings {
                     chat + ": no cluster has a room there", "write " + chat + ":CHANNEL-ID under a cluster's rooms"));
         }
         try {
-            service.examine(rooms, clock).forEach(result -> findings.add(finding(chat + ": " + result.what(), result)));
+            service.checkSetup(rooms, clock)
+                    .forEach(result -> findings.add(finding(chat + ": " + result.what(), result)));
         } catch (IOException e) {
             findings.add(CheckLine.fail(chat + ": " + e.getMessage(), "put the token into that file"));
         }

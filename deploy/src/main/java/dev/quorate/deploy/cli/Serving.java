@@ -191,7 +191,7 @@ final class Serving {
                         .orElse("")
                 + configuration.http().map(http -> ", HTTP at " + http.words()).orElse("")
                 + configuration.chats().services().stream()
-                        .map(service -> ", " + service.words())
+                        .map(service -> ", " + service.describe())
                         .collect(Collectors.joining());
     }
 

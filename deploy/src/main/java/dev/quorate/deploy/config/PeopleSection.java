@@ -3,7 +3,7 @@ package dev.quorate.deploy.config;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.deploy.chats.ChatKind;
-import dev.quorate.deploy.chats.ChatKind.Ids;
+import dev.quorate.deploy.chats.ChatKind.IdFormat;
 import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
@@ -29,11 +29,11 @@ final class PeopleSection {
     private static final Pattern LOGIN = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}._@\\\\+$-]{0,255}");
 
     /// `chat` is the prefix of an account, such as `unix` in `unix:alice`.
-    private record Accounts(String chat, Ids ids) {}
+    private record Accounts(String chat, IdFormat ids) {}
 
     private static final List<Accounts> ACCOUNTS = Stream.concat(
                     ChatKind.all().stream().map(kind -> new Accounts(kind.name(), kind.accounts())),
-                    Stream.of(new Accounts("unix", new Ids(LOGIN, "a login name such as alice"))))
+                    Stream.of(new Accounts("unix", new IdFormat(LOGIN, "a login name such as alice"))))
             .toList();
 
     private static final List<String> CHATS =
@@ -80,7 +80,7 @@ final class PeopleSection {
         if (id.chars().anyMatch(Character::isISOControl)) {
             throw field.wrong("a backslash in double quotes is an escape; write single quotes, as in 'CORP\\bob'");
         }
-        if (!kind.ids().fit(id)) {
+        if (!kind.ids().matches(id)) {
             throw field.wrong(
                     "not an account of " + kind.chat() + "; write " + kind.ids().example());
         }

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.chats.ChatKind;
-import dev.quorate.deploy.chats.ChatKind.Ids;
+import dev.quorate.deploy.chats.ChatKind.IdFormat;
 import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.YamlField;
 import java.util.ArrayList;
@@ -13,9 +13,10 @@ import java.util.stream.Collectors;
 
 /// Reads `rooms`. A room's chat must be under `chats`, or the room would look configured but get no answers.
 final class RoomNames {
-    private static final Ids CONSOLE = new Ids(Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}"), "console:ops");
+    private static final IdFormat CONSOLE =
+            new IdFormat(Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}"), "console:ops");
 
-    private record Rooms(String chat, Ids ids, Predicate<Chats> served) {}
+    private record Rooms(String chat, IdFormat ids, Predicate<Chats> served) {}
 
     private final List<Rooms> kinds = new ArrayList<>();
 
@@ -44,7 +45,7 @@ final class RoomNames {
                 .filter(known -> text.startsWith(known.chat() + ":"))
                 .findFirst()
                 .orElseThrow(() -> field.wrong("not a room; write " + forms()));
-        if (!kind.ids().fit(text.substring(kind.chat().length() + 1))) {
+        if (!kind.ids().matches(text.substring(kind.chat().length() + 1))) {
             throw field.wrong("not a room of " + kind.chat() + "; write one such as "
                     + kind.ids().example());
         }

@@ -21,7 +21,7 @@ record ChatConnections(List<ChatService> services, Dependencies dependencies) {
     }
 
     List<Connection> standingBy() {
-        return by(service -> service.standbyListener(dependencies));
+        return by(service -> service.connectAsStandby(dependencies));
     }
 
     private List<Connection> by(Connector connector) {

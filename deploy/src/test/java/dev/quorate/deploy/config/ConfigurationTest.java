@@ -50,7 +50,7 @@ final class ConfigurationTest {
                 .containsExactly("slack:C024BE91L", "discord:1098765432109876543", "console:ops");
         assertThat(cluster.auth().orElseThrow().username()).isEqualTo("root");
         assertThat(read.chats().services())
-                .extracting(ChatService::words)
+                .extracting(ChatService::describe)
                 .containsExactly("Slack by socket", "Discord");
         assertThat(read.chats().console().orElseThrow().allowAs()).isFalse();
         assertThat(read.witnesses())

@@ -15,45 +15,45 @@ import java.util.List;
 import java.util.Optional;
 
 /// How a chat is reached: through the proxy of the environment, trusting the machine's authorities and its `ca-file`.
-record WayOut(Optional<Path> caFile) {
+record OutboundNetwork(Optional<Path> caFile) {
     private static final Duration WITHIN = Duration.ofSeconds(5);
 
-    interface Examination {
-        List<SetupCheckResult> over(Network network) throws IOException;
+    interface ChatCheck {
+        List<SetupCheckResult> run(Network network) throws IOException;
     }
 
-    static WayOut read(Section chat) {
-        return new WayOut(CaFile.in(chat));
+    static OutboundNetwork read(Section chat) {
+        return new OutboundNetwork(CaFile.in(chat));
     }
 
-    Network network() throws ConnectionBlocked {
+    Network createNetwork() throws ConnectionBlocked {
         return Network.of(System.getenv(), caFile);
     }
 
     /// Tests the connection to each URL, and then runs the chat's own checks. Those are skipped if the first URL is
     /// blocked, because they would only repeat that less clearly.
-    List<SetupCheckResult> examine(List<String> urls, Examination chat) throws IOException {
+    List<SetupCheckResult> checkConnectivity(List<String> urls, ChatCheck chat) throws IOException {
         Network network;
         try {
-            network = network();
+            network = createNetwork();
         } catch (ConnectionBlocked e) {
             return List.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.advice()));
         }
         var results = new ArrayList<SetupCheckResult>();
         for (var url : urls) {
             var isFirst = url.equals(urls.getFirst());
-            var result = tried(network, URI.create(url), isFirst);
+            var result = checkUrl(network, URI.create(url), isFirst);
             if (isFirst && result.filter(it -> it.grade() == Grade.BAD).isPresent()) {
                 return List.of(result.get());
             }
             result.ifPresent(results::add);
         }
-        results.addAll(chat.over(network));
+        results.addAll(chat.run(network));
         return results.stream().distinct().toList();
     }
 
     /// Returns empty for a direct connection that works.
-    private static Optional<SetupCheckResult> tried(Network network, URI url, boolean isApi) {
+    private static Optional<SetupCheckResult> checkUrl(Network network, URI url, boolean isApi) {
         var proxy = network.proxyFor(url);
         if (proxy.isEmpty()
                 && !url.getScheme().equals("https")
