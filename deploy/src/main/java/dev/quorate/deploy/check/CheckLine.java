@@ -58,15 +58,15 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
         return new CheckLine(Level.FAIL, what, instead);
     }
 
-    public boolean fails() {
+    public boolean isFailure() {
         return level == Level.FAIL;
     }
 
-    public String line() {
+    public String format() {
         return String.format(Locale.ROOT, "%-4s  %s%s", level.word(), what, instead.isEmpty() ? "" : "  - " + instead);
     }
 
-    public ObjectNode json(Instant at) {
+    public ObjectNode toJson(Instant at) {
         var json = JsonNodeFactory.instance
                 .objectNode()
                 .put("at", at.toString())

@@ -2,8 +2,8 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.check.CheckLine;
-import dev.quorate.deploy.check.Checkup;
-import dev.quorate.deploy.check.Drills;
+import dev.quorate.deploy.check.CheckRunner;
+import dev.quorate.deploy.check.ClusterDiagnosisCheck;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
@@ -62,7 +62,8 @@ record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock
 
     private int run(Path config) throws InterruptedException {
         var configuration = ConfigurationFile.read(config);
-        var findings = findings(configuration, Optional.of(new Drills(configuration, new SystemResolver(), clock)));
+        var findings = findings(
+                configuration, Optional.of(new ClusterDiagnosisCheck(configuration, new SystemResolver(), clock)));
         var code = print(findings);
         if (!json) {
             streams.print(List.of("next: " + next(findings, config)));
@@ -72,18 +73,19 @@ record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock
 
     private static String next(List<CheckLine> findings, Path config) {
         return findings.stream()
-                .filter(CheckLine::fails)
+                .filter(CheckLine::isFailure)
                 .findFirst()
                 .map(first -> first.what().split(": ", 2)[0] + ": " + first.instead())
                 .orElse(Usage.again("health", config));
     }
 
-    List<CheckLine> findings(Configuration configuration, Optional<Drills> drills) throws InterruptedException {
+    List<CheckLine> findings(Configuration configuration, Optional<ClusterDiagnosisCheck> drills)
+            throws InterruptedException {
         JavaLogging.redirect();
         try (var connections = new ClusterConnections(configuration, clock);
                 var waiting = streams.waiting("checking clusters")) {
-            var findings = new ArrayList<>(new Checkup(configuration, connections.connectedClusters(), LOOK, clock)
-                    .findings(
+            var findings = new ArrayList<>(new CheckRunner(configuration, connections.connectedClusters(), LOOK, clock)
+                    .run(
                             done -> waiting.done(
                                     done, connections.connectedClusters().size()),
                             drills));
@@ -99,9 +101,9 @@ record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock
         var now = clock.now();
         streams.print(
                 json,
-                findings.stream().map(finding -> finding.json(now)).toList(),
+                findings.stream().map(finding -> finding.toJson(now)).toList(),
                 findings.stream().map(CheckCommand::line).toList());
-        return findings.stream().anyMatch(CheckLine::fails) ? Exit.BAD : Exit.GOOD;
+        return findings.stream().anyMatch(CheckLine::isFailure) ? Exit.BAD : Exit.GOOD;
     }
 
     private static String line(CheckLine finding) {
@@ -111,7 +113,7 @@ record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock
             case FAIL -> 31;
         };
         return Streams.hasColor()
-                ? finding.line().replaceFirst("\\S+", "\033[" + color + "m$0\033[0m")
-                : finding.line();
+                ? finding.format().replaceFirst("\\S+", "\033[" + color + "m$0\033[0m")
+                : finding.format();
     }
 }

@@ -8,10 +8,10 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.core.upgrade.UpgradeVerdict;
 import dev.quorate.deploy.check.CheckLine;
-import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
 import dev.quorate.deploy.wiring.ClusterConnections;
+import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.SystemResolver;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,14 +49,14 @@ record CheckUpgradeCommand(Arguments given, TargetRelease to, Optional<String> c
             try (var _ = streams.waiting("looking")) {
                 new ClusterLook(clock, CheckCommand.LOOK).at(connected);
             }
-            var cluster = connected.watched(new SystemResolver());
+            var cluster = connected.toPorts(new SystemResolver());
             var seen = new Observer(clock).observe(cluster, Purpose.DECISION);
             var answer = new UpgradeInspector(cluster.etcd()).checkUpgrade(seen, to, streams.err()::println);
             var now = clock.now();
             streams.print(
                     given.json(),
                     findings(connected, answer).stream()
-                            .map(finding -> finding.json(now))
+                            .map(finding -> finding.toJson(now))
                             .toList(),
                     List.of(UpgradeCheckText.of(seen, to, answer)));
             exit = answer instanceof UpgradeVerdict.Ready || answer instanceof UpgradeVerdict.AlreadyUpgraded

@@ -19,7 +19,6 @@ import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.redaction.Redactor;
-import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
@@ -27,6 +26,7 @@ import dev.quorate.deploy.setup.CannotSetUp;
 import dev.quorate.deploy.setup.Discovery;
 import dev.quorate.deploy.setup.Setup;
 import dev.quorate.deploy.wiring.ClusterConnections;
+import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.NoHosts;
 import dev.quorate.deploy.wiring.RedactedEtcd;
 import dev.quorate.deploy.wiring.SystemResolver;
@@ -110,7 +110,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
     private int tell(List<ConnectedCluster> connectedClusters) throws InterruptedException {
         var observer = new Observer(clock);
         var clusters = connectedClusters.stream()
-                .map(connected -> connected.watched(new SystemResolver()))
+                .map(connected -> connected.toPorts(new SystemResolver()))
                 .toList();
         var shown = new HashMap<String, String>();
         while (true) {

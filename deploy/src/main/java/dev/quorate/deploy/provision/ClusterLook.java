@@ -5,7 +5,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
-import dev.quorate.deploy.check.ConnectedCluster;
+import dev.quorate.deploy.wiring.ConnectedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

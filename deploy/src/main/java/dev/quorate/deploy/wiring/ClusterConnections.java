@@ -4,7 +4,6 @@ import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.yaml.InvalidValue;
 import dev.quorate.etcd.EtcdByGeneration;

@@ -106,8 +106,8 @@ final class DiscordFindingsTest {
 
     private List<String> lines() {
         var read = ConfigurationFile.read(folder.file());
-        return ServiceFindings.of(read, read.chats().services().getFirst(), new WallClock()).stream()
-                .map(CheckLine::line)
+        return ChatServiceCheck.run(read, read.chats().services().getFirst(), new WallClock()).stream()
+                .map(CheckLine::format)
                 .toList();
     }
 }

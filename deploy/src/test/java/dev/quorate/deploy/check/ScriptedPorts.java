@@ -27,6 +27,7 @@ import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.WalResult;
+import dev.quorate.deploy.wiring.ConnectedCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

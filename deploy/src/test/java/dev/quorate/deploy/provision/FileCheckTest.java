@@ -180,7 +180,7 @@ final class FileCheckTest {
         var report = new LintReport(unit.label(), new ArrayList<>());
         FileCheck.checkOverrides(unit, report);
         assertThat(report.lines())
-                .extracting(CheckLine::line)
+                .extracting(CheckLine::format)
                 .anyMatch(line -> line.startsWith("fail  run: etc has the same name and hides it"));
     }
 

@@ -30,7 +30,7 @@ record Folder(Path path, List<LiveCluster> clusters) {
     List<String> said(Path... files) {
         return new FileCheck(clusters)
                 .findings(List.of(files)).stream()
-                        .map(CheckLine::line)
+                        .map(CheckLine::format)
                         .map(line -> line.replace(path + "/", "").replace(path.toString(), "FOLDER"))
                         .toList();
     }

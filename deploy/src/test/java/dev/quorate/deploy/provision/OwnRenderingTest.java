@@ -14,7 +14,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.deploy.check.ConnectedCluster;
+import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.runbooks.provision.HostFileFormat;
 import dev.quorate.runbooks.provision.HostFileRenderer;
 import dev.quorate.runbooks.provision.NewHost;

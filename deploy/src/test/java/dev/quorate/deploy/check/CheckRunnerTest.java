@@ -25,6 +25,7 @@ import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class CheckupTest {
+final class CheckRunnerTest {
     private static final Address HOST = new Address("10.0.1.2");
 
     @TempDir
@@ -121,9 +122,9 @@ final class CheckupTest {
     }
 
     private List<String> lines(ScriptedPorts scripted, Duration deadline) throws InterruptedException {
-        return new Checkup(configuration(), List.of(scripted.watch()), deadline, new WallClock())
-                .findings(_ -> {}, Optional.empty()).stream()
-                        .map(CheckLine::line)
+        return new CheckRunner(configuration(), List.of(scripted.watch()), deadline, new WallClock())
+                .run(_ -> {}, Optional.empty()).stream()
+                        .map(CheckLine::format)
                         .map(line -> line.replace(folder.folder().toString(), "FOLDER"))
                         .toList();
     }
@@ -187,11 +188,11 @@ final class CheckupTest {
             public void pause(Duration time) {}
         };
 
-        var lines = new Checkup(configuration(), List.of(held.watch()), Duration.ofMillis(1), starved)
-                .findings(_ -> {}, Optional.empty());
+        var lines = new CheckRunner(configuration(), List.of(held.watch()), Duration.ofMillis(1), starved)
+                .run(_ -> {}, Optional.empty());
 
-        assertThat(lines).noneMatch(CheckLine::fails);
-        assertThat(lines.getLast().line()).startsWith("warn  bot: My own machine is short of CPU");
+        assertThat(lines).noneMatch(CheckLine::isFailure);
+        assertThat(lines.getLast().format()).startsWith("warn  bot: My own machine is short of CPU");
     }
 
     @Test
@@ -228,8 +229,8 @@ final class CheckupTest {
                 List.of("console:ops"),
                 Optional.of(new ClusterId(0xfeed)));
         var connected = new ConnectedCluster(inventory, seen.etcd(), seen.hosts());
-        assertThat(new Checkup(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
-                        .findings(_ -> {}, Optional.empty()).stream().map(CheckLine::line))
+        assertThat(new CheckRunner(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
+                        .run(_ -> {}, Optional.empty()).stream().map(CheckLine::format))
                 .contains("fail  cluster prod-eu: it answers as cdf8, and the configuration pins feed  - correct the"
                         + " endpoints, or cluster-id if the cluster was rebuilt");
     }
@@ -246,10 +247,10 @@ final class CheckupTest {
         var back = new Lineage(List.of(answers, other), Set.of(other, answers), 0, Set.of());
         var name = watched.inventory().name();
 
-        assertThat(new EndpointFindings(name, Optional.of(other), restored).of(views))
-                .noneMatch(CheckLine::fails);
-        assertThat(new EndpointFindings(name, Optional.of(answers), back).of(views))
-                .anyMatch(one -> one.line().contains("the id that it had before it was restored as feed"));
+        assertThat(new EndpointCheck(name, Optional.of(other), restored).run(views))
+                .noneMatch(CheckLine::isFailure);
+        assertThat(new EndpointCheck(name, Optional.of(answers), back).run(views))
+                .anyMatch(one -> one.format().contains("the id that it had before it was restored as feed"));
     }
 
     @Test
@@ -315,15 +316,15 @@ final class CheckupTest {
 
     @Test
     void a_disk_that_is_nearly_full_fails_the_check() {
-        assertThat(StoreFindings.space(new Disk.Space("/var/lib/quorate", 511L << 20, 10L << 30))
-                        .line())
+        assertThat(StoreCheck.checkSpace(new Disk.Space("/var/lib/quorate", 511L << 20, 10L << 30))
+                        .format())
                 .isEqualTo("fail  store: 511 MiB of 10240 MiB are free in /var/lib/quorate  - free some space; no run"
                         + " starts unless 512 MiB are free");
-        assertThat(StoreFindings.space(new Disk.Space("/var/lib/quorate", 1L << 30, 10L << 30))
+        assertThat(StoreCheck.checkSpace(new Disk.Space("/var/lib/quorate", 1L << 30, 10L << 30))
                         .level())
                 .isEqualTo(CheckLine.Level.WARN);
-        assertThat(StoreFindings.space(new Disk.Space("/var/lib/quorate", 4L << 30, 10L << 30))
-                        .line())
+        assertThat(StoreCheck.checkSpace(new Disk.Space("/var/lib/quorate", 4L << 30, 10L << 30))
+                        .format())
                 .isEqualTo("ok    store: 4096 MiB of 10240 MiB are free in /var/lib/quorate");
     }
 
@@ -377,10 +378,10 @@ final class CheckupTest {
     void the_rehearsal_cluster_is_healthy_and_a_killed_member_is_found() throws InterruptedException {
         var cluster = new SimulatedCluster(
                 new ClusterName("rehearsal"), 3, new SettableClock(Instant.parse("2026-11-22T02:11:42Z")));
-        assertThat(rehearsed(cluster)).filteredOn(CheckLine::fails).isEmpty();
+        assertThat(rehearsed(cluster)).filteredOn(CheckLine::isFailure).isEmpty();
         cluster.kill(2);
         assertThat(rehearsed(cluster))
-                .filteredOn(CheckLine::fails)
+                .filteredOn(CheckLine::isFailure)
                 .extracting(CheckLine::what)
                 .singleElement()
                 .asString()
@@ -389,14 +390,14 @@ final class CheckupTest {
 
     private List<CheckLine> rehearsed(SimulatedCluster cluster) throws InterruptedException {
         var connected = new ConnectedCluster(cluster.inventory(List.of("console:ops")), cluster, cluster);
-        return new Checkup(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
-                .findings(_ -> {}, Optional.empty());
+        return new CheckRunner(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
+                .run(_ -> {}, Optional.empty());
     }
 
     @Test
     void a_finding_is_one_object_with_its_time() {
         assertThat(CheckLine.warn("odd", "look")
-                        .json(Instant.parse("2026-11-22T02:11:42Z"))
+                        .toJson(Instant.parse("2026-11-22T02:11:42Z"))
                         .toString())
                 .isEqualTo("{\"at\":\"2026-11-22T02:11:42Z\",\"kind\":\"finding\",\"state\":\"warn\",\"text\":\"odd\","
                         + "\"instead\":\"look\",\"findings\":[]}");

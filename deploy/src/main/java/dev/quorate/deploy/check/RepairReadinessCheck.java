@@ -13,56 +13,56 @@ import java.util.stream.Collectors;
 
 /// Reports the preflight checks, one line for each repair. A repair that Quorate is configured to do and could not
 /// finish is a failure. One that this set-up leaves to people, or that could not be tried in full, is a warning.
-record DrillFindings(ClusterState seen) {
-    List<CheckLine> of(RepairPreflight.Result result) {
+record RepairReadinessCheck(ClusterState seen) {
+    List<CheckLine> toLines(RepairPreflight.Result result) {
         return switch (result) {
             case RepairPreflight.Managed(var manager) ->
                 List.of(CheckLine.warn(
-                        about("no repair was tried, because " + manager.word() + " manages the members"),
+                        prefix("no repair was tried, because " + manager.word() + " manages the members"),
                         "practice the repairs in the manual of " + manager.word()));
             case RepairPreflight.NoLogin _ ->
                 List.of(CheckLine.warn(
-                        about("no repair was tried, because the cluster has no `ssh`; a repair prints commands for"
+                        prefix("no repair was tried, because the cluster has no `ssh`; a repair prints commands for"
                                 + " you"),
                         "add `ssh` if Quorate should run them"));
             case RepairPreflight.TooSlow _ ->
                 List.of(CheckLine.warn(
-                        about("no repair was tried, because my own machine is too slow"), SlowBotDetector.CURE));
+                        prefix("no repair was tried, because my own machine is too slow"), SlowBotDetector.CURE));
             case RepairPreflight.NoQuorum _ ->
                 List.of(CheckLine.warn(
-                        about("no repair was tried, because the members cannot be listed"),
+                        prefix("no repair was tried, because the members cannot be listed"),
                         "run `quorate health " + seen.name() + "`"));
             case RepairPreflight.Refused(var refusal) ->
-                List.of(CheckLine.fail(about("every plan would be refused. " + refusal.why()), refusal.instead()));
-            case RepairPreflight.Checked checked -> tried(checked);
+                List.of(CheckLine.fail(prefix("every plan would be refused. " + refusal.why()), refusal.instead()));
+            case RepairPreflight.Checked checked -> describeRepairs(checked);
         };
     }
 
-    private List<CheckLine> tried(RepairPreflight.Checked checked) {
-        var findings = new ArrayList<CheckLine>();
+    private List<CheckLine> describeRepairs(RepairPreflight.Checked checked) {
+        var lines = new ArrayList<CheckLine>();
         var voters = checked.health().voters().size();
         for (var repair : Repair.values()) {
             var cases = checked.cases().stream()
                     .filter(one -> one.repair() == repair)
                     .toList();
             if (!cases.isEmpty()) {
-                findings.add(finding(repair, cases));
+                lines.add(describeRepair(repair, cases));
             } else if (repair == Repair.REPLACE) {
-                findings.add(CheckLine.warn(
-                        about("`replace member` needs three voters; with " + voters
+                lines.add(CheckLine.warn(
+                        prefix("`replace member` needs three voters; with " + voters
                                 + ", one failure stops the cluster"),
                         "add members; until then only `recover cluster` and `restore cluster` can repair it"));
             }
         }
         if (checked.health().healthyVoters().size() < voters) {
-            findings.add(CheckLine.warn(
-                    about("the preflight checks are not complete while a voter is down"),
+            lines.add(CheckLine.warn(
+                    prefix("the preflight checks are not complete while a voter is down"),
                     "run `quorate health " + seen.name() + "`"));
         }
-        return findings;
+        return lines;
     }
 
-    private CheckLine finding(Repair repair, List<Case> cases) {
+    private CheckLine describeRepair(Repair repair, List<Case> cases) {
         var all = new Readiness(
                 cases.stream()
                         .flatMap(one -> one.readiness().obstacles().stream())
@@ -74,22 +74,23 @@ record DrillFindings(ClusterState seen) {
         if (!all.isReady()) {
             var failing =
                     cases.stream().filter(one -> !one.readiness().isReady()).toList();
-            return CheckLine.fail(about(would(repair, "not work", failing) + ". " + all.causes()), all.cures());
+            return CheckLine.fail(
+                    prefix(describeOutcome(repair, "not work", failing) + ". " + all.causes()), all.cures());
         }
         if (repair == Repair.RESTORE && seen.snapshot().isEmpty()) {
             return CheckLine.warn(
-                    about("`restore cluster` has no snapshot to restore; the hosts are ready for one"),
+                    prefix("`restore cluster` has no snapshot to restore; the hosts are ready for one"),
                     "say " + BotCommand.SAVE_SNAPSHOT + " in a room of " + seen.name());
         }
         return all.untried().isEmpty()
-                ? CheckLine.ok(about(would(repair, "work", cases)))
+                ? CheckLine.ok(prefix(describeOutcome(repair, "work", cases)))
                 : CheckLine.warn(
-                        about(would(repair, "probably work", cases) + ". "
+                        prefix(describeOutcome(repair, "probably work", cases) + ". "
                                 + all.untried().getFirst()),
                         "try that by hand");
     }
 
-    private String would(Repair repair, String work, List<Case> cases) {
+    private String describeOutcome(Repair repair, String work, List<Case> cases) {
         var hosts = cases.stream().flatMap(one -> one.host().stream()).sorted().collect(Collectors.joining(", "));
         return switch (repair) {
             case REPLACE -> "`replace member` would " + work + " for " + hosts;
@@ -102,7 +103,7 @@ record DrillFindings(ClusterState seen) {
         };
     }
 
-    private String about(String words) {
+    private String prefix(String words) {
         return "preflight of " + seen.name() + ": " + words;
     }
 }

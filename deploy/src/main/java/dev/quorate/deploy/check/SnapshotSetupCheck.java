@@ -18,25 +18,25 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks what a cluster's scheduled snapshots need: the programs for a restore test, and the off-site storage.
-record BackupFindings(SnapshotWiring wiring, ClusterState seen) {
+record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
 
-    List<CheckLine> findings() throws InterruptedException {
-        var findings = new ArrayList<CheckLine>();
-        findings.add(CheckLine.ok(
-                about(words(wiring.cluster().snapshots().orElseThrow().schedule()))));
-        drill().ifPresent(findings::add);
+    List<CheckLine> run() throws InterruptedException {
+        var lines = new ArrayList<CheckLine>();
+        lines.add(CheckLine.ok(prefix(
+                describeSchedule(wiring.cluster().snapshots().orElseThrow().schedule()))));
+        checkRestoreTools().ifPresent(lines::add);
         try {
-            var place = wiring.createOffSiteStorage();
-            if (place.isPresent()) {
-                findings.add(tried(place.get()));
+            var storage = wiring.createOffSiteStorage();
+            if (storage.isPresent()) {
+                lines.add(checkOffSite(storage.get()));
             }
         } catch (IOException e) {
-            findings.add(CheckLine.fail(about(IoErrorText.describe(e)), "correct `key-file` under `copy-to`"));
+            lines.add(CheckLine.fail(prefix(IoErrorText.describe(e)), "correct `key-file` under `copy-to`"));
         }
-        return findings;
+        return lines;
     }
 
-    private static String words(SnapshotSchedule schedule) {
+    private static String describeSchedule(SnapshotSchedule schedule) {
         var reach = schedule.keep().maxAge(schedule.every());
         return "one every " + Amounts.inWords(schedule.every()) + "; I keep "
                 + schedule.keep().describe() + ", reaching back up to "
@@ -44,44 +44,45 @@ record BackupFindings(SnapshotWiring wiring, ClusterState seen) {
     }
 
     /// Says nothing if no member answers, which has a line of its own.
-    private Optional<CheckLine> drill() throws InterruptedException {
+    private Optional<CheckLine> checkRestoreTools() throws InterruptedException {
         var version =
                 seen.answered().stream().map(view -> view.status().version()).findFirst();
         if (version.isEmpty()) {
             return Optional.empty();
         }
         if (version.get().generation() == Generation.V2) {
-            return Optional.of(CheckLine.fail(about("etcd 2 has none"), "remove `snapshots` from this cluster"));
+            return Optional.of(CheckLine.fail(prefix("etcd 2 has none"), "remove `snapshots` from this cluster"));
         }
         return Optional.of(wiring.etcdPrograms()
                 .findToolset(version.get())
                 .map(toolset ->
-                        CheckLine.ok(about("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))
+                        CheckLine.ok(prefix("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))
                 .orElseGet(() -> CheckLine.warn(
-                        about(EtcdPrograms.describeMissing(version.get()) + ", so they are only read"),
+                        prefix(EtcdPrograms.describeMissing(version.get()) + ", so they are only read"),
                         "unpack that release of etcd into a folder, and name it in `drill-with`")));
     }
 
-    private CheckLine tried(EncryptedStorage place) {
+    private CheckLine checkOffSite(EncryptedStorage storage) {
         try {
-            var copies = place.list(Cancellation.NEVER).size();
-            var works = about(place.name() + " can be written and read, and holds " + Amounts.count(copies, "snapshot")
-                    + (place.storage() instanceof S3FileStorage s3
+            var copies = storage.list(Cancellation.NEVER).size();
+            var works = prefix(storage.name() + " can be written and read, and holds "
+                    + Amounts.count(copies, "snapshot")
+                    + (storage.storage() instanceof S3FileStorage s3
                             ? "; credentials from " + s3.bucket().credentials().describeSource()
                             : "")
-                    + (place.canDecrypt() ? "" : "; a restore from there needs `key-file`"));
-            return place.testAccess()
+                    + (storage.canDecrypt() ? "" : "; a restore from there needs `key-file`"));
+            return storage.testAccess()
                     .map(why -> CheckLine.warn(
                             works + ". Deleting fails: " + why, "allow it, or remove old copies yourself"))
                     .orElseGet(() -> CheckLine.ok(works));
         } catch (IOException e) {
             return CheckLine.fail(
-                    about(place.name() + " does not work: " + IoErrorText.describe(e)),
+                    prefix(storage.name() + " does not work: " + IoErrorText.describe(e)),
                     e instanceof ConnectionBlocked blocked ? blocked.advice() : "repair it, or correct `copy-to`");
         }
     }
 
-    private String about(String words) {
+    private String prefix(String words) {
         return "snapshots of " + seen.name() + ": " + words;
     }
 }

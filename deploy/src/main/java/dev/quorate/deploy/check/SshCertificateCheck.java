@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.List;
 
 /// Warns of an SSH certificate that is of no use. A host that also takes the plain key would hide that.
-final class SshCertificateFindings {
-    private SshCertificateFindings() {}
+final class SshCertificateCheck {
+    private SshCertificateCheck() {}
 
-    static List<CheckLine> of(Configuration configuration, Instant now) {
+    static List<CheckLine> run(Configuration configuration, Instant now) {
         return configuration.clusters().stream()
                 .flatMap(cluster -> cluster.sshKeys().stream())
                 .flatMap(keys -> keys.key().stream())

@@ -16,6 +16,7 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.recording.LineageReader;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.runbooks.Runbooks;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,30 +31,30 @@ import org.slf4j.LoggerFactory;
 
 /// The part of `quorate check` that observes each cluster as the bot does. It runs the detectors and the preflight
 /// checks of the repairs, and then finds entries that are the same etcd.
-public final class Drills {
-    private static final Logger LOG = LoggerFactory.getLogger(Drills.class);
+public final class ClusterDiagnosisCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterDiagnosisCheck.class);
 
     private final Configuration configuration;
     private final DnsResolver resolver;
     private final Clock clock;
-    private final RepairPreflight drill;
+    private final RepairPreflight preflight;
     private final OverlapFinder overlaps;
     private final Map<ClusterName, Lineage> lineages;
-    private final Map<ClusterName, OverlapFinder.ObservedCluster> looked = new ConcurrentHashMap<>();
+    private final Map<ClusterName, OverlapFinder.ObservedCluster> observed = new ConcurrentHashMap<>();
 
-    public Drills(Configuration configuration, DnsResolver resolver, Clock clock) {
+    public ClusterDiagnosisCheck(Configuration configuration, DnsResolver resolver, Clock clock) {
         this.configuration = configuration;
         this.resolver = resolver;
         this.clock = clock;
-        drill = new RepairPreflight(Runbooks.all(), StoreFindings.disk(configuration.store()), clock);
+        preflight = new RepairPreflight(Runbooks.all(), StoreCheck.snapshotDisk(configuration.store()), clock);
         overlaps = new OverlapFinder(clock);
-        lineages = lineages(configuration);
+        lineages = readLineages(configuration);
     }
 
     /// A store that is missing or cannot be read has a line of its own.
-    private static Map<ClusterName, Lineage> lineages(Configuration configuration) {
-        try (var journal = OpenStore.forReading(configuration.store())) {
-            var recorded = new LineageReader(journal);
+    private static Map<ClusterName, Lineage> readLineages(Configuration configuration) {
+        try (var audit = OpenStore.forReading(configuration.store())) {
+            var recorded = new LineageReader(audit);
             return configuration.clusters().stream()
                     .collect(Collectors.toMap(one -> one.inventory().name(), one -> recorded.read(one.inventory())));
         } catch (StoreException e) {
@@ -62,37 +63,39 @@ public final class Drills {
         }
     }
 
-    Lineage lineage(ClusterName cluster) {
+    Lineage lineageOf(ClusterName cluster) {
         return lineages.getOrDefault(cluster, Lineage.UNKNOWN);
     }
 
-    public List<CheckLine> of(ConnectedCluster connected) throws InterruptedException {
-        var cluster = connected.watched(resolver);
+    public List<CheckLine> run(ConnectedCluster connected) throws InterruptedException {
+        var cluster = connected.toPorts(resolver);
         var observer = new Observer(clock);
         var seen = observer.observe(cluster, Purpose.DECISION);
-        looked.put(seen.name(), new OverlapFinder.ObservedCluster(cluster, OverlapFinder.toEntry(cluster, seen)));
+        observed.put(seen.name(), new OverlapFinder.ObservedCluster(cluster, OverlapFinder.toEntry(cluster, seen)));
         var details = Set.of(Detail.ALL_STORED_DATA, Detail.VITALS);
         var detailed = observer.observe(cluster, new Purpose.MoreDetails(seen), details)
-                .with(lineage(seen.name()));
+                .with(lineageOf(seen.name()));
         var planner = new PlanFactory(Runbooks.all()).forAdvice(cluster, clock, Purpose.Effort.LIGHT);
         var lines = new ArrayList<>(new ClusterWarnings(
                         detailed, new Advisor(planner, detailed).advise().findings())
                 .lines());
-        lines.addAll(
-                new DrillFindings(seen).of(drill.check(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))));
+        lines.addAll(new RepairReadinessCheck(seen)
+                .toLines(preflight.check(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))));
         return lines;
     }
 
     /// Compares the clusters that have been observed.
-    public List<CheckLine> doubles() throws InterruptedException {
+    public List<CheckLine> findDuplicates() throws InterruptedException {
         var all = configuration.clusters().stream()
                 .flatMap(cluster ->
-                        Stream.ofNullable(looked.get(cluster.inventory().name())))
+                        Stream.ofNullable(observed.get(cluster.inventory().name())))
                 .toList();
-        return overlaps.findPairs(all).stream().map(Drills::finding).toList();
+        return overlaps.findPairs(all).stream()
+                .map(ClusterDiagnosisCheck::describeOverlap)
+                .toList();
     }
 
-    private static CheckLine finding(OverlapFinder.Pair pair) {
+    private static CheckLine describeOverlap(OverlapFinder.Pair pair) {
         return pair.overlap() instanceof ClusterOverlap.Same(var why)
                 ? CheckLine.fail(
                         "cluster " + pair.later() + ": it is the same etcd as " + pair.earlier() + "; " + why,

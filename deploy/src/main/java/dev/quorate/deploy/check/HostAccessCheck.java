@@ -11,20 +11,20 @@ import dev.quorate.core.cluster.HostView.Unit;
 import dev.quorate.core.cluster.HostView.Unreached;
 
 /// Says whether the bot can log in on a host and control etcd there. [ClusterWarnings] has the faults of the host.
-record HostFindings(ClusterName cluster) {
+record HostAccessCheck(ClusterName cluster) {
 
-    CheckLine of(HostView view) {
+    CheckLine run(HostView view) {
         var name = "host " + view.address() + " of " + cluster;
         return switch (view) {
             case Unreached(_, _, var obstacle, var why, _)
             when obstacle == HostView.Obstacle.NOT_CONFIGURED -> CheckLine.ok(name + ": not checked, because " + why);
             case Unreached(_, _, _, var why, var instead) -> CheckLine.fail(name + ": " + why, instead);
             case Reached(_, var evidence, var facts) ->
-                owner(name, facts, evidence.took().toMillis());
+                describeOwner(name, facts, evidence.took().toMillis());
         };
     }
 
-    private static CheckLine owner(String name, Facts facts, long millis) {
+    private static CheckLine describeOwner(String name, Facts facts, long millis) {
         var data = facts.data()
                 .map(found -> ", data in " + found.path() + ", " + Amounts.bytes(facts.freeBytes()) + " free")
                 .orElse("");

@@ -13,36 +13,36 @@ import java.util.List;
 import java.util.Objects;
 
 /// Checks whether people can reach the bot through the chats and get a plan approved there.
-final class ChatFindings {
-    private ChatFindings() {}
+final class ConsoleCheck {
+    private ConsoleCheck() {}
 
-    static List<CheckLine> of(Configuration configuration) {
+    static List<CheckLine> run(Configuration configuration) {
         return configuration
                 .chats()
                 .console()
-                .map(console -> console(console, configuration))
+                .map(console -> checkConsole(console, configuration))
                 .orElse(List.of());
     }
 
-    private static List<CheckLine> console(Console console, Configuration configuration) {
-        var findings = new ArrayList<CheckLine>();
-        findings.add(socket(console.socket()));
+    private static List<CheckLine> checkConsole(Console console, Configuration configuration) {
+        var lines = new ArrayList<CheckLine>();
+        lines.add(checkSocket(console.socket()));
         if (!configuration.people().hasAccountsOn("unix")) {
-            findings.add(CheckLine.warn(
+            lines.add(CheckLine.warn(
                     "console: nobody under people has a unix account",
                     "add unix: LOGIN to each person who should use the console"));
         }
         if (console.allowAs()) {
-            findings.add(CheckLine.warn(
+            lines.add(CheckLine.warn(
                     "console: allow-as lets root speak as anybody, so root can approve its own plans",
                     "remove allow-as, unless this bot is only for drills"));
         }
-        return findings;
+        return lines;
     }
 
-    private static CheckLine socket(Path socket) {
+    private static CheckLine checkSocket(Path socket) {
         var name = "console " + socket;
-        var folder = StoreFindings.existing(Objects.requireNonNullElse(socket.getParent(), Path.of("/")));
+        var folder = StoreCheck.nearestExisting(Objects.requireNonNullElse(socket.getParent(), Path.of("/")));
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
             return CheckLine.fail(
                     name + ": " + folder + " is not a directory that " + System.getProperty("user.name") + " can write",
@@ -56,11 +56,11 @@ final class ChatFindings {
                             + socket.getParent() + "`");
         }
         return CheckLine.ok(name + ": "
-                + (answers(socket) ? "a bot listens" : "no bot listens yet")
-                + "; open to the group " + group(folder));
+                + (isListening(socket) ? "a bot listens" : "no bot listens yet")
+                + "; open to the group " + readGroup(folder));
     }
 
-    private static String group(Path folder) {
+    private static String readGroup(Path folder) {
         try {
             return Files.readAttributes(folder, PosixFileAttributes.class)
                     .group()
@@ -70,7 +70,7 @@ final class ChatFindings {
         }
     }
 
-    private static boolean answers(Path socket) {
+    private static boolean isListening(Path socket) {
         try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             return true;
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.check;
+package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.observe.Observer;
@@ -14,13 +14,13 @@ import java.time.Duration;
 /// A cluster and the connections to it, under its configured names.
 public record ConnectedCluster(Inventory inventory, EtcdPort etcd, HostPort hosts) {
     /// Reads each endpoint once, under its configured name.
-    ClusterState testEndpoints(Clock clock, Duration deadline) throws InterruptedException {
+    public ClusterState testEndpoints(Clock clock, Duration deadline) throws InterruptedException {
         return new Observer(clock)
                 .observe(new ClusterPorts(inventory, etcd, hosts), new Purpose.ConnectionTest(deadline));
     }
 
     /// The cluster under its members' names, as the engine observes it.
-    public ClusterPorts watched(DnsResolver resolver) {
+    public ClusterPorts toPorts(DnsResolver resolver) {
         return ClusterPorts.of(inventory, etcd, hosts, resolver);
     }
 }

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /// Tests the way to each Alertmanager and to the dead man's switch. It pages nobody, and sends no heartbeat.
-final class PagingFindings implements AutoCloseable {
+final class PagingCheck implements AutoCloseable {
     private final Configuration configuration;
     private final PagingWiring wiring;
 
-    PagingFindings(Configuration configuration) throws ConnectionBlocked {
+    PagingCheck(Configuration configuration) throws ConnectionBlocked {
         this.configuration = configuration;
         wiring = new PagingWiring(configuration.paging());
     }
@@ -23,15 +23,15 @@ final class PagingFindings implements AutoCloseable {
     /// They can run at the same time, so that a server that hangs hides no other.
     List<Callable<List<CheckLine>>> checks() {
         var checks = new ArrayList<Callable<List<CheckLine>>>();
-        wiring.alertmanagers().forEach(one -> checks.add(() -> List.of(of(one))));
-        wiring.heartbeat().ifPresent(url -> checks.add(() -> List.of(of(url))));
+        wiring.alertmanagers().forEach(one -> checks.add(() -> List.of(checkAlertmanager(one))));
+        wiring.heartbeat().ifPresent(url -> checks.add(() -> List.of(checkHeartbeat(url))));
         if (!checks.isEmpty()) {
-            checks.add(this::ofSettings);
+            checks.add(this::checkSettings);
         }
         return checks;
     }
 
-    private static CheckLine of(Alertmanager alertmanager) throws InterruptedException {
+    private static CheckLine checkAlertmanager(Alertmanager alertmanager) throws InterruptedException {
         try {
             alertmanager.send(List.of());
             return CheckLine.ok("alertmanager: " + alertmanager.server() + " takes alerts; I sent an empty list");
@@ -41,7 +41,7 @@ final class PagingFindings implements AutoCloseable {
         }
     }
 
-    private static CheckLine of(HeartbeatUrl heartbeat) {
+    private static CheckLine checkHeartbeat(HeartbeatUrl heartbeat) {
         try {
             return CheckLine.ok("heartbeat: " + heartbeat.tryOut() + " takes connections; I sent no heartbeat");
         } catch (ConnectionBlocked e) {
@@ -51,7 +51,7 @@ final class PagingFindings implements AutoCloseable {
         }
     }
 
-    private List<CheckLine> ofSettings() {
+    private List<CheckLine> checkSettings() {
         var lines = new ArrayList<CheckLine>();
         if (configuration.watch().onCall().isEmpty()) {
             lines.add(CheckLine.fail(

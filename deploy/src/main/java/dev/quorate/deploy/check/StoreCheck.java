@@ -13,63 +13,64 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Checks whether the audit record can be stored. Reads the store as `record` does, so it is safe while a bot writes.
-final class StoreFindings {
+final class StoreCheck {
     private static final long LITTLE_SPACE = 2L << 30;
 
-    private StoreFindings() {}
+    private StoreCheck() {}
 
-    static List<CheckLine> of(Store store) {
+    static List<CheckLine> run(Store store) {
         return switch (store) {
-            case Store.Sqlite(var file) -> sqlite(file, existing(store.folder()));
-            case Store.Postgresql postgresql -> postgresql(postgresql);
+            case Store.Sqlite(var file) -> checkSqlite(file, nearestExisting(store.folder()));
+            case Store.Postgresql postgresql -> checkPostgresql(postgresql);
         };
     }
 
     /// The disk for snapshots, also before the bot has made its folder.
-    static Disk disk(Store store) {
-        return new StateDisk(existing(store.folder()));
+    static Disk snapshotDisk(Store store) {
+        return new StateDisk(nearestExisting(store.folder()));
     }
 
-    private static List<CheckLine> postgresql(Store.Postgresql store) {
-        var findings = new ArrayList<CheckLine>();
-        try (var journal = OpenStore.forReading(store)) {
-            findings.add(onRecord("store " + store.address(), journal));
+    private static List<CheckLine> checkPostgresql(Store.Postgresql store) {
+        var lines = new ArrayList<CheckLine>();
+        try (var audit = OpenStore.forReading(store)) {
+            lines.add(describeRuns("store " + store.address(), audit));
         } catch (StoreException e) {
-            findings.add(CheckLine.fail(
+            lines.add(CheckLine.fail(
                     "store: " + e.getMessage(),
                     "check the database server; if the database is new, the first start of the bot creates its"
                             + " tables"));
         }
         if (store.key().isEmpty()) {
-            findings.add(CheckLine.warn(
+            lines.add(CheckLine.warn(
                     "store: anybody who can write to the database can ask and approve as any person",
                     "set store-key-file, with the same key for all bots; create a key with `openssl rand -hex 32`"));
         }
-        findings.add(space(existing(store.folder())));
-        return findings;
+        lines.add(checkSpace(nearestExisting(store.folder())));
+        return lines;
     }
 
-    private static CheckLine onRecord(String name, SqlJournal journal) {
-        var open = journal.openRuns().size();
-        return CheckLine.ok(name + ": opens, " + journal.runs().size() + " runs on record, " + open + " open");
+    private static CheckLine describeRuns(String name, SqlJournal audit) {
+        var open = audit.openRuns().size();
+        return CheckLine.ok(name + ": opens, " + audit.runs().size() + " runs on record, " + open + " open");
     }
 
-    private static List<CheckLine> sqlite(Path file, Path folder) {
-        return List.of(Files.exists(file) ? opened(file, folder) : missing(file, folder), space(folder));
+    private static List<CheckLine> checkSqlite(Path file, Path folder) {
+        return List.of(
+                Files.exists(file) ? checkExistingFile(file, folder) : checkNewFile(file, folder), checkSpace(folder));
     }
 
-    private static CheckLine missing(Path file, Path folder) {
+    private static CheckLine checkNewFile(Path file, Path folder) {
         return Files.isDirectory(folder) && Files.isWritable(folder)
                 ? CheckLine.ok("store " + file + ": will be created at the first start")
-                : notWritable(file, folder);
+                : failNotWritable(file, folder);
     }
 
-    private static CheckLine opened(Path file, Path folder) {
+    private static CheckLine checkExistingFile(Path file, Path folder) {
         if (!Files.isWritable(file) || !Files.isWritable(folder)) {
-            return notWritable(file, folder);
+            return failNotWritable(file, folder);
         }
-        try (var journal = SqliteJournal.openForReading(file)) {
-            return onRecord("store " + file, journal);
+        try (var audit = SqliteJournal.openForReading(file)) {
+            return describeRuns("store " + file, audit);
         } catch (StoreException e) {
             return CheckLine.fail(
                     "store " + file + ": " + e.getMessage(),
@@ -77,21 +78,21 @@ final class StoreFindings {
         }
     }
 
-    private static CheckLine notWritable(Path file, Path folder) {
+    private static CheckLine failNotWritable(Path file, Path folder) {
         return CheckLine.fail(
                 "store " + file + ": " + System.getProperty("user.name") + " cannot write in " + folder,
                 "give the directory to that user with chown");
     }
 
-    private static CheckLine space(Path folder) {
+    private static CheckLine checkSpace(Path folder) {
         try {
-            return space(new StateDisk(folder).space());
+            return checkSpace(new StateDisk(folder).space());
         } catch (StoreException e) {
             return CheckLine.fail("store: " + e.getMessage(), "check the store's disk; until then no run can start");
         }
     }
 
-    static CheckLine space(Disk.Space space) {
+    static CheckLine checkSpace(Disk.Space space) {
         var what = "store: " + space.describeFree();
         if (space.isLow()) {
             return CheckLine.fail(
@@ -102,7 +103,7 @@ final class StoreFindings {
                 : CheckLine.ok(what);
     }
 
-    static Path existing(Path folder) {
+    static Path nearestExisting(Path folder) {
         var found = folder;
         while (!Files.exists(found) && found.getParent() != null) {
             found = found.getParent();

@@ -9,39 +9,38 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Checks whether people can reach the bot through a chat service and get a plan approved there.
-final class ServiceFindings {
-    private ServiceFindings() {}
+final class ChatServiceCheck {
+    private ChatServiceCheck() {}
 
-    static List<CheckLine> of(Configuration configuration, ChatService service, Clock clock) {
+    static List<CheckLine> run(Configuration configuration, ChatService service, Clock clock) {
         var chat = service.name();
-        var findings = new ArrayList<CheckLine>();
+        var lines = new ArrayList<CheckLine>();
         if (!configuration.people().hasAccountsOn(chat)) {
-            findings.add(CheckLine.warn(
+            lines.add(CheckLine.warn(
                     chat + ": nobody under people has a " + chat + " account",
                     "write " + chat + ": ID for each person who should use it"));
         }
-        var rooms = rooms(configuration, chat + ":");
+        var rooms = listRooms(configuration, chat + ":");
         if (rooms.isEmpty()) {
-            findings.add(CheckLine.warn(
+            lines.add(CheckLine.warn(
                     chat + ": no cluster has a room there", "write " + chat + ":CHANNEL-ID under a cluster's rooms"));
         }
         try {
-            service.checkSetup(rooms, clock)
-                    .forEach(result -> findings.add(finding(chat + ": " + result.what(), result)));
+            service.checkSetup(rooms, clock).forEach(result -> lines.add(toLine(chat + ": " + result.what(), result)));
         } catch (IOException e) {
-            findings.add(CheckLine.fail(chat + ": " + e.getMessage(), "put the token into that file"));
+            lines.add(CheckLine.fail(chat + ": " + e.getMessage(), "put the token into that file"));
         }
-        return findings;
+        return lines;
     }
 
-    private static List<String> rooms(Configuration configuration, String chat) {
+    private static List<String> listRooms(Configuration configuration, String chat) {
         return configuration.rooms().stream()
                 .filter(room -> room.startsWith(chat))
                 .map(room -> room.substring(chat.length()))
                 .toList();
     }
 
-    private static CheckLine finding(String what, SetupCheckResult result) {
+    private static CheckLine toLine(String what, SetupCheckResult result) {
         return switch (result.grade()) {
             case GOOD -> CheckLine.ok(what);
             case POOR -> CheckLine.warn(what, result.instead());

@@ -23,6 +23,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.wiring.ConnectedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class DrillsTest {
+final class ClusterDiagnosisCheckTest {
     private static final Address SECOND = new Address("10.0.1.2");
 
     @TempDir
@@ -52,7 +53,7 @@ final class DrillsTest {
     private boolean hasLogin = true;
     private UnaryOperator<HostView.Reached> change = UnaryOperator.identity();
     private Configuration configuration;
-    private Drills drills;
+    private ClusterDiagnosisCheck diagnosisCheck;
 
     @BeforeEach
     void a_configuration_with_two_entries() {
@@ -60,7 +61,7 @@ final class DrillsTest {
         folder.write(ConfigurationFolder.CONSOLE_ONLY.replace(
                 "people:", "  other: {endpoints: [\"http://127.0.0.1:2\"], rooms: [\"console:ops\"]}\npeople:"));
         configuration = ConfigurationFile.read(folder.file());
-        drills = new Drills(configuration, DnsResolver.NONE, clock);
+        diagnosisCheck = new ClusterDiagnosisCheck(configuration, DnsResolver.NONE, clock);
     }
 
     private SimulatedCluster simulated(int members, Version version) {
@@ -74,8 +75,8 @@ final class DrillsTest {
     private List<String> lines(String name, Optional<Distribution> manager) throws InterruptedException {
         var own = cluster.inventory(List.of());
         var inventory = new Inventory(new ClusterName(name), own.endpoints(), List.of(), List.of(), own.id(), manager);
-        return drills.of(new ConnectedCluster(inventory, cluster, new Hosts())).stream()
-                .map(CheckLine::line)
+        return diagnosisCheck.run(new ConnectedCluster(inventory, cluster, new Hosts())).stream()
+                .map(CheckLine::format)
                 .toList();
     }
 
@@ -159,8 +160,8 @@ final class DrillsTest {
     /// The lines of the whole check that are about the cluster and not ok, apart from the missing snapshot.
     private List<CheckLine> complaints(Inventory inventory) throws InterruptedException {
         var connected = new ConnectedCluster(inventory, cluster, new Hosts());
-        return new Checkup(configuration, List.of(connected), Await.DEADLINE, clock)
-                .findings(_ -> {}, Optional.of(drills)).stream()
+        return new CheckRunner(configuration, List.of(connected), Await.DEADLINE, clock)
+                .run(_ -> {}, Optional.of(diagnosisCheck)).stream()
                         .filter(line -> line.level() != CheckLine.Level.OK
                                 && line.what().contains(" lab:"))
                         .filter(line -> !line.what().contains("has no snapshot to restore"))
@@ -170,7 +171,7 @@ final class DrillsTest {
     /// Returns the codes of each warning's findings, or its text if it has none.
     private List<String> warnings() throws InterruptedException {
         return complaints(cluster.inventory(List.of())).stream()
-                .filter(line -> !line.fails() && !line.what().startsWith("drill of"))
+                .filter(line -> !line.isFailure() && !line.what().startsWith("drill of"))
                 .map(line -> line.causes().isEmpty()
                         ? line.what()
                         : line.causes().getFirst().code().id())
@@ -230,7 +231,7 @@ final class DrillsTest {
     void one_fault_on_a_host_gives_one_warning_and_that_of_its_detector() throws InterruptedException {
         assertThat(warnings()).isEmpty();
 
-        on(SECOND::equals, DrillsTest::skewed);
+        on(SECOND::equals, ClusterDiagnosisCheckTest::skewed);
         assertThat(warnings()).containsExactly("clock-skew");
 
         on(SECOND::equals, withUnit("loaded", "running", true));
@@ -260,7 +261,7 @@ final class DrillsTest {
 
     @Test
     void the_clock_of_the_bot_gives_one_warning_for_all_hosts() throws InterruptedException {
-        on(_ -> true, DrillsTest::skewed);
+        on(_ -> true, ClusterDiagnosisCheckTest::skewed);
 
         assertThat(warnings())
                 .containsExactly(
@@ -290,7 +291,7 @@ final class DrillsTest {
 
         assertThat(complaints(cluster.inventory(List.of())))
                 .singleElement()
-                .extracting(CheckLine::line)
+                .extracting(CheckLine::format)
                 .asString()
                 .startsWith("fail")
                 .contains("10.0.1.2 has no `etcdutl`");
@@ -315,7 +316,7 @@ final class DrillsTest {
         assertThat(complaints(two))
                 .filteredOn(line -> line.what().startsWith("cluster"))
                 .singleElement()
-                .extracting(CheckLine::line)
+                .extracting(CheckLine::format)
                 .asString()
                 .contains("10.0.1.3")
                 .endsWith("add its client URL to clusters.lab.endpoints; without it the member counts as down");
@@ -326,9 +327,9 @@ final class DrillsTest {
         lines();
         lines("other", Optional.empty());
 
-        assertThat(drills.doubles())
+        assertThat(diagnosisCheck.findDuplicates())
                 .singleElement()
-                .extracting(CheckLine::line)
+                .extracting(CheckLine::format)
                 .asString()
                 .startsWith("fail  cluster other: it is the same etcd as lab; both have the etcd on 10.0.1.1");
     }
@@ -340,7 +341,7 @@ final class DrillsTest {
         List.of(1, 2, 3).forEach(cluster::reboot);
         lines("other", Optional.empty());
 
-        assertThat(drills.doubles()).isEmpty();
+        assertThat(diagnosisCheck.findDuplicates()).isEmpty();
     }
 
     @Test
@@ -350,12 +351,12 @@ final class DrillsTest {
         cluster = simulated(3, new Version(3, 4, 23));
         lines("other", Optional.empty());
 
-        assertThat(drills.doubles()).extracting(CheckLine::level).containsExactly(CheckLine.Level.WARN);
+        assertThat(diagnosisCheck.findDuplicates()).extracting(CheckLine::level).containsExactly(CheckLine.Level.WARN);
 
         var from = cluster.inventory(List.of()).endpoints().getFirst();
         var _ = cluster.call(new EtcdCall.MoveLeader(cluster.memberOn(2)), from, Duration.ofSeconds(1));
 
-        assertThat(drills.doubles()).isEmpty();
+        assertThat(diagnosisCheck.findDuplicates()).isEmpty();
     }
 
     private final class Hosts implements ForwardingHosts {

@@ -17,20 +17,20 @@ import java.util.TreeMap;
 ///
 /// - `pinned`: the cluster ID from the configuration, if it has one
 /// - `lineage`: the ids that the audit record connects with it
-record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage lineage) {
-    List<CheckLine> of(List<EndpointView> views) {
-        var findings = new ArrayList<CheckLine>();
-        views.forEach(view -> findings.add(alone(view)));
+record EndpointCheck(ClusterName cluster, Optional<ClusterId> pinned, Lineage lineage) {
+    List<CheckLine> run(List<EndpointView> views) {
+        var lines = new ArrayList<CheckLine>();
+        views.forEach(view -> lines.add(checkEndpoint(view)));
         var answered = views.stream()
                 .filter(Answered.class::isInstance)
                 .map(Answered.class::cast)
                 .toList();
-        findings.addAll(oneCluster(answered));
-        findings.addAll(sameMember(answered));
-        return findings;
+        lines.addAll(checkSameCluster(answered));
+        lines.addAll(checkDistinctMembers(answered));
+        return lines;
     }
 
-    private CheckLine alone(EndpointView view) {
+    private CheckLine checkEndpoint(EndpointView view) {
         var name = "endpoint " + view.endpoint() + " of " + cluster + ": ";
         return switch (view) {
             case Silent silent -> CheckLine.fail(name + silent.why(), "`quorate diagnose` says why");
@@ -50,7 +50,7 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
         };
     }
 
-    private List<CheckLine> oneCluster(List<Answered> answered) {
+    private List<CheckLine> checkSameCluster(List<Answered> answered) {
         var byId = new TreeMap<String, List<String>>();
         for (var view : answered) {
             byId.computeIfAbsent(view.status().clusterId().hex(), _ -> new ArrayList<>())
@@ -58,7 +58,7 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
         }
         return switch (byId.size()) {
             case 0 -> List.of();
-            case 1 -> List.of(id(answered.getFirst().status().clusterId()));
+            case 1 -> List.of(checkClusterId(answered.getFirst().status().clusterId()));
             default ->
                 List.of(CheckLine.fail(
                         "cluster " + cluster + ": its endpoints belong to different clusters: " + byId,
@@ -67,7 +67,7 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
     }
 
     /// No detector can tell an earlier id here, since `check` has no earlier observation to compare with.
-    private CheckLine id(ClusterId seen) {
+    private CheckLine checkClusterId(ClusterId seen) {
         var later = lineage.current().filter(id -> lineage.own().contains(seen) && lineage.supersedes(id, seen));
         if (later.isPresent()) {
             return CheckLine.warn(
@@ -83,7 +83,7 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
                         () -> CheckLine.ok("cluster " + cluster + ": id " + seen + " at every endpoint that answers"));
     }
 
-    private List<CheckLine> sameMember(List<Answered> answered) {
+    private List<CheckLine> checkDistinctMembers(List<Answered> answered) {
         var byMember = new TreeMap<String, List<String>>();
         for (var view : answered) {
             byMember.computeIfAbsent(view.status().memberId().hex(), _ -> new ArrayList<>())
