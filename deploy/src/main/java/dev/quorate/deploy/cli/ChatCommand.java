@@ -2,6 +2,11 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.chat.console.client.ClientOptions;
 import dev.quorate.chat.console.client.ConsoleClient;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// `quorate chat`: finds the socket and hands over to the console's own client.
-record ChatCommand(Arguments given, Streams streams) implements Command {
+public record ChatCommand(Arguments given, CommandOutput streams) implements Command {
     private static final int LONGEST_TIMEOUT_SECONDS = 7 * 24 * 3600;
 
     private static final Option<Path> SOCKET =
@@ -32,40 +37,40 @@ record ChatCommand(Arguments given, Streams streams) implements Command {
     static final Usage USAGE = Usage.of(
                     "chat",
                     "Talks to the running bot over its Unix socket.",
-                    (given, _, streams) -> new ChatCommand(given, streams))
-            .with(Option.CONFIG, SOCKET, ROOM, AS, COMMAND, Option.JSON, JOURNAL, NO_WAIT, TIMEOUT)
-            .asIn("chat", "chat -c 'replace member 10.0.1.2 because its disk died'");
+                    (given, _, commandOutput) -> new ChatCommand(given, commandOutput))
+            .withOptions(Option.CONFIG, SOCKET, ROOM, AS, COMMAND, Option.JSON, JOURNAL, NO_WAIT, TIMEOUT)
+            .withExamples("chat", "chat -c 'replace member 10.0.1.2 because its disk died'");
 
     @Override
     public int run() {
-        return new ConsoleClient(options(), System.in, streams.out(), streams.err()).run();
+        return new ConsoleClient(clientOptions(), System.in, streams.out(), streams.err()).run();
     }
 
-    ClientOptions options() {
+    public ClientOptions clientOptions() {
         if (given.has(SOCKET) && given.has(Option.CONFIG)) {
-            throw given.wrong("Give either --config or --socket.");
+            throw given.usageError("Give either --config or --socket.");
         }
-        if (!given.has(COMMAND) && (given.json() || given.has(NO_WAIT) || given.has(TIMEOUT))) {
-            throw given.wrong("--json, --no-wait and --timeout need -c COMMAND.");
+        if (!given.has(COMMAND) && (given.wantsJson() || given.has(NO_WAIT) || given.has(TIMEOUT))) {
+            throw given.usageError("--json, --no-wait and --timeout need -c COMMAND.");
         }
         if (given.get(TIMEOUT)
                 .filter(seconds -> seconds < 1 || seconds > LONGEST_TIMEOUT_SECONDS)
                 .isPresent()) {
-            throw given.wrong("--timeout must be 1 to " + LONGEST_TIMEOUT_SECONDS + " seconds.");
+            throw given.usageError("--timeout must be 1 to " + LONGEST_TIMEOUT_SECONDS + " seconds.");
         }
         return new ClientOptions(
                 given.get(SOCKET)
-                        .orElseGet(() ->
-                                ConfigurationFile.readConsole(given.config()).socket()),
+                        .orElseGet(() -> ConfigurationFile.readConsole(given.configFile())
+                                .socket()),
                 given.get(ROOM),
                 given.get(AS),
                 given.get(COMMAND),
-                given.json(),
+                given.wantsJson(),
                 given.isOn(JOURNAL),
                 given.isOn(NO_WAIT),
                 given.get(TIMEOUT).map(Duration::ofSeconds),
-                Streams.isTerminal(),
-                Streams.hasColor(),
+                CommandOutput.isTerminal(),
+                CommandOutput.hasColor(),
                 Optional.of(stateFolder().resolve("history")),
                 ClientOptions.RECONNECT_TIMEOUT);
     }

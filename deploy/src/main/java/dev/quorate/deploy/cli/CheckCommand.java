@@ -4,11 +4,19 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.check.CheckRunner;
 import dev.quorate.deploy.check.ClusterDiagnosisCheck;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.ExitCode;
+import dev.quorate.deploy.cli.io.Operand;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
 import dev.quorate.deploy.provision.FileCheck;
 import dev.quorate.deploy.wiring.ClusterConnections;
+import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.wiring.SystemResolver;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +26,7 @@ import java.util.Optional;
 
 /// `quorate check`: checks everything that the configuration names, whether the repairs would work, and files that
 /// set up etcd on hosts. Without a configuration it checks only the files.
-record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock clock, Streams streams)
+public record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock clock, CommandOutput streams)
         implements Command {
     private static final Option<Boolean> SYNTAX =
             Option.flag("--syntax", "Only read the configuration. Connect to nothing.");
@@ -33,26 +41,27 @@ record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock
 
         `check upgrade VERSION [CLUSTER]` tests whether etcd can be upgraded. Exits 1 if it cannot yet.\
         """, CheckCommand::of)
-            .with(SYNTAX, Option.CONFIG, Option.JSON)
-            .taking(FILES)
-            .asIn("check", "check etcd.service etcd.env", "check upgrade 3.6");
+            .withOptions(SYNTAX, Option.CONFIG, Option.JSON)
+            .withOperands(FILES)
+            .withExamples("check", "check etcd.service etcd.env", "check upgrade 3.6");
 
     /// The timeout of each observation.
-    static final Duration LOOK = Duration.ofSeconds(10);
+    static final Duration OBSERVATION_TIMEOUT = Duration.ofSeconds(10);
 
-    private static Command of(Arguments given, Clock clock, Streams streams) {
+    private static Command of(Arguments given, Clock clock, CommandOutput commandOutput) {
         if (given.has(SYNTAX)) {
             return () -> {
-                var _ = ConfigurationFile.read(given.config());
-                return Exit.GOOD;
+                var _ = ConfigurationFile.read(given.configFile());
+                return ExitCode.GOOD;
             };
         }
-        var words = given.all(FILES);
+        var words = given.operandValues(FILES);
         if (!words.isEmpty() && words.getFirst().equals("upgrade")) {
-            return CheckUpgradeCommand.of(given, words.subList(1, words.size()), clock, streams);
+            return CheckUpgradeCommand.of(given, words.subList(1, words.size()), clock, commandOutput);
         }
-        var config = words.isEmpty() ? Optional.of(given.config()) : given.get(Option.CONFIG);
-        return new CheckCommand(config, words.stream().map(Arguments::path).toList(), given.json(), clock, streams);
+        var config = words.isEmpty() ? Optional.of(given.configFile()) : given.get(Option.CONFIG);
+        return new CheckCommand(
+                config, words.stream().map(Arguments::parsePath).toList(), given.wantsJson(), clock, commandOutput);
     }
 
     @Override
@@ -62,58 +71,59 @@ record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock
 
     private int run(Path config) throws InterruptedException {
         var configuration = ConfigurationFile.read(config);
-        var findings = findings(
+        var lines = runChecks(
                 configuration, Optional.of(new ClusterDiagnosisCheck(configuration, new SystemResolver(), clock)));
-        var code = print(findings);
+        var code = print(lines);
         if (!json) {
-            streams.print(List.of("next: " + next(findings, config)));
+            streams.print(List.of("next: " + suggestNextStep(lines, config)));
         }
         return code;
     }
 
-    private static String next(List<CheckLine> findings, Path config) {
-        return findings.stream()
+    private static String suggestNextStep(List<CheckLine> lines, Path config) {
+        return lines.stream()
                 .filter(CheckLine::isFailure)
                 .findFirst()
                 .map(first -> first.what().split(": ", 2)[0] + ": " + first.instead())
-                .orElse(Usage.again("health", config));
+                .orElse(Usage.commandLineFor("health", config));
     }
 
-    List<CheckLine> findings(Configuration configuration, Optional<ClusterDiagnosisCheck> drills)
+    List<CheckLine> runChecks(Configuration configuration, Optional<ClusterDiagnosisCheck> drills)
             throws InterruptedException {
-        JavaLogging.redirect();
+        JavaLoggingBridge.redirect();
         try (var connections = new ClusterConnections(configuration, clock);
-                var waiting = streams.waiting("checking clusters")) {
-            var findings = new ArrayList<>(new CheckRunner(configuration, connections.connectedClusters(), LOOK, clock)
+                var waiting = streams.showProgress("checking clusters")) {
+            var lines = new ArrayList<>(new CheckRunner(
+                            configuration, connections.connectedClusters(), OBSERVATION_TIMEOUT, clock)
                     .run(
-                            done -> waiting.done(
+                            done -> waiting.setProgress(
                                     done, connections.connectedClusters().size()),
                             drills));
             if (!files.isEmpty()) {
-                var clusters = new ClusterLook(clock, LOOK).clusters(connections.connectedClusters());
-                findings.addAll(new FileCheck(clusters).findings(files));
+                var clusters = new ClusterLook(clock, OBSERVATION_TIMEOUT).clusters(connections.connectedClusters());
+                lines.addAll(new FileCheck(clusters).findings(files));
             }
-            return findings;
+            return lines;
         }
     }
 
-    int print(List<CheckLine> findings) {
+    int print(List<CheckLine> lines) {
         var now = clock.now();
         streams.print(
                 json,
-                findings.stream().map(finding -> finding.toJson(now)).toList(),
-                findings.stream().map(CheckCommand::line).toList());
-        return findings.stream().anyMatch(CheckLine::isFailure) ? Exit.BAD : Exit.GOOD;
+                lines.stream().map(line -> line.toJson(now)).toList(),
+                lines.stream().map(CheckCommand::formatLine).toList());
+        return lines.stream().anyMatch(CheckLine::isFailure) ? ExitCode.BAD : ExitCode.GOOD;
     }
 
-    private static String line(CheckLine finding) {
-        var color = switch (finding.level()) {
+    private static String formatLine(CheckLine line) {
+        var color = switch (line.level()) {
             case OK -> 32;
             case WARN -> 33;
             case FAIL -> 31;
         };
-        return Streams.hasColor()
-                ? finding.format().replaceFirst("\\S+", "\033[" + color + "m$0\033[0m")
-                : finding.format();
+        return CommandOutput.hasColor()
+                ? line.format().replaceFirst("\\S+", "\033[" + color + "m$0\033[0m")
+                : line.format();
     }
 }

@@ -1,6 +1,10 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Usage;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -8,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /// All commands of `quorate`, in the order of its help.
-final class CommandList {
+public final class CommandList {
     static final String WELCOME = """
         quorate: Name a command. Quorate repairs etcd from a chat, after a second person has approved.
           quorate rehearse   watch a repair on a simulated cluster
@@ -55,18 +59,18 @@ final class CommandList {
     private CommandList() {}
 
     /// Returns the command that a command line names.
-    static Command parse(Clock clock, Streams streams, String... words) {
-        var given = Arguments.parse(parser(), words);
+    public static Command parse(Clock clock, CommandOutput commandOutput, String... words) {
+        var given = Arguments.parse(newParser(), words);
         if (given.asksVersion()) {
-            return new VersionCommand(streams);
+            return new VersionCommand(commandOutput);
         }
         return given.helpTopic()
-                .<Command>map(topic -> new HelpCommand(topic, streams))
-                .orElseGet(() -> given.usage().factory().of(given, clock, streams));
+                .<Command>map(topic -> new HelpCommand(topic, commandOutput))
+                .orElseGet(() -> given.usage().factory().of(given, clock, commandOutput));
     }
 
-    static CommandLine parser() {
-        var spec = USAGE.spec()
+    static CommandLine newParser() {
+        var spec = USAGE.toSpec()
                 .addOption(OptionSpec.builder("-V", "--version")
                         .versionHelp(true)
                         .description("Print the version.")
@@ -75,17 +79,17 @@ final class CommandList {
         help.footer(Stream.concat(Stream.of(help.footer()), EXIT_CODES.lines()).toArray(String[]::new));
         return new CommandLine(spec)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .registerConverter(Path.class, Arguments::path);
+                .registerConverter(Path.class, Arguments::parsePath);
     }
 
     /// Every command, each before its subcommands.
-    static Stream<CommandSpec> commands() {
-        return tree(parser());
+    public static Stream<CommandSpec> allCommands() {
+        return withSubcommands(newParser());
     }
 
-    private static Stream<CommandSpec> tree(CommandLine command) {
+    private static Stream<CommandSpec> withSubcommands(CommandLine command) {
         return Stream.concat(
                 Stream.of(command.getCommandSpec()),
-                command.getSubcommands().values().stream().flatMap(CommandList::tree));
+                command.getSubcommands().values().stream().flatMap(CommandList::withSubcommands));
     }
 }

@@ -1,5 +1,10 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Operand;
+import dev.quorate.deploy.cli.io.Usage;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -8,40 +13,40 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /// `quorate completion`: tab completion for a shell.
-record CompletionCommand(Arguments given, Streams streams) implements Command {
+record CompletionCommand(Arguments given, CommandOutput streams) implements Command {
     private static final Operand SHELL = Operand.required("SHELL", "bash, zsh or fish.");
 
     static final Usage USAGE = Usage.of(
                     "completion",
                     "Prints a script for tab completion.",
-                    (given, _, streams) -> new CompletionCommand(given, streams))
-            .taking(SHELL)
-            .asIn("completion bash");
+                    (given, _, commandOutput) -> new CompletionCommand(given, commandOutput))
+            .withOperands(SHELL)
+            .withExamples("completion bash");
 
     @Override
     public int run() {
-        return streams.print(List.of(script().stripTrailing()));
+        return streams.print(List.of(buildScript().stripTrailing()));
     }
 
-    private String script() {
-        return switch (given.word(SHELL)) {
-            case "bash" -> AutoComplete.bash("quorate", CommandList.parser());
+    private String buildScript() {
+        return switch (given.requireOperand(SHELL)) {
+            case "bash" -> AutoComplete.bash("quorate", CommandList.newParser());
             case "zsh" ->
-                CommandList.commands().toList().reversed().stream()
-                        .map(CompletionCommand::zsh)
+                CommandList.allCommands().toList().reversed().stream()
+                        .map(CompletionCommand::zshCase)
                         .collect(Collectors.joining(
                                 "",
                                 "#compdef quorate\ncase ${words[CURRENT-1]} in (" + String.join("|", fileOptions())
                                         + ") _files; return ;; esac\ncase \"quorate ${words[2,CURRENT-1]} \" in\n",
                                 "esac || _files\n"));
             case "fish" ->
-                CommandList.commands().flatMap(CompletionCommand::fish).collect(Collectors.joining("\n"));
-            default -> throw given.wrong("SHELL must be one of: bash, zsh, fish.");
+                CommandList.allCommands().flatMap(CompletionCommand::fishLines).collect(Collectors.joining("\n"));
+            default -> throw given.usageError("SHELL must be one of: bash, zsh, fish.");
         };
     }
 
     private static List<String> fileOptions() {
-        return CommandList.commands()
+        return CommandList.allCommands()
                 .flatMap(command -> command.options().stream())
                 .filter(option -> option.paramLabel().equals("FILE"))
                 .map(OptionSpec::longestName)
@@ -49,13 +54,13 @@ record CompletionCommand(Arguments given, Streams streams) implements Command {
                 .toList();
     }
 
-    private static String zsh(CommandSpec command) {
+    private static String zshCase(CommandSpec command) {
         return "  '" + command.qualifiedName(" ") + " '*) compadd -- "
                 + String.join(" ", command.subcommands().keySet()) + " "
                 + String.join(" ", command.optionsMap().keySet()) + " ;;\n";
     }
 
-    private static Stream<String> fish(CommandSpec command) {
+    private static Stream<String> fishLines(CommandSpec command) {
         var start = "complete -c quorate -n '"
                 + (command.parent() == null ? "__fish_use_subcommand" : "__fish_seen_subcommand_from " + command.name())
                 + "' ";

@@ -5,11 +5,18 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.question.DiagnoseQuestion;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Operand;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.setup.CannotSetUp;
 import java.util.Optional;
 
 /// `quorate diagnose`: the chat's `diagnose` without a bot. An empty `member` means all members.
-record DiagnoseCommand(LookOptions call, Optional<String> member, Clock clock, Streams streams) implements Command {
+public record DiagnoseCommand(ObservationOptions call, Optional<String> member, Clock clock, CommandOutput streams)
+        implements Command {
     private static final Option<String> CLUSTER =
             Option.text("--cluster", "CLUSTER", "A configured cluster. Default: all of them.");
     private static final Operand MEMBER =
@@ -19,21 +26,22 @@ record DiagnoseCommand(LookOptions call, Optional<String> member, Clock clock, S
                     "diagnose",
                     "Finds out why a cluster is unhealthy, and says what to do. Changes nothing.",
                     DiagnoseCommand::of)
-            .with(LookOptions.ALL)
-            .with(CLUSTER)
-            .taking(MEMBER)
-            .asIn("diagnose", "diagnose 10.0.1.2", "diagnose --endpoints 10.0.1.1:2379");
+            .withOptions(ObservationOptions.ALL)
+            .withOptions(CLUSTER)
+            .withOperands(MEMBER)
+            .withExamples("diagnose", "diagnose 10.0.1.2", "diagnose --endpoints 10.0.1.1:2379");
 
-    private static DiagnoseCommand of(Arguments given, Clock clock, Streams streams) {
-        return new DiagnoseCommand(LookOptions.of(given, given.get(CLUSTER)), given.get(MEMBER), clock, streams);
+    private static DiagnoseCommand of(Arguments given, Clock clock, CommandOutput commandOutput) {
+        return new DiagnoseCommand(
+                ObservationOptions.of(given, given.get(CLUSTER)), given.get(MEMBER), clock, commandOutput);
     }
 
     @Override
     public int run() throws InterruptedException, CannotSetUp {
         var named = member.map(word -> Url.parse(word).map(Url::brief).orElse(word));
         if (named.filter(word -> !Address.isValid(word)).isPresent()) {
-            return streams.misused("MEMBER is a name, an address or a hex id, such as 10.0.1.2.");
+            return streams.usageError("MEMBER is a name, an address or a hex id, such as 10.0.1.2.");
         }
-        return new ShellQuestion(new DiagnoseQuestion(), named.map(Target::new), call, clock, streams).run();
+        return new StandaloneQuestion(new DiagnoseQuestion(), named.map(Target::new), call, clock, streams).run();
     }
 }

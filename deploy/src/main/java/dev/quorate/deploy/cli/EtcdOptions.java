@@ -1,5 +1,7 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.setup.Hints;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +28,7 @@ final class EtcdOptions {
 
     private EtcdOptions() {}
 
-    static Hints in(Arguments given) {
+    static Hints parse(Arguments given) {
         return new Hints(
                 given.get(ENDPOINTS),
                 given.get(INVENTORY),

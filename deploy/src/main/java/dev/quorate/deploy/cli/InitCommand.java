@@ -1,12 +1,19 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Operand;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.setup.CannotSetUp;
 import dev.quorate.deploy.setup.Hints;
 import dev.quorate.deploy.setup.Setup;
+import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// `quorate init`: finds the cluster, writes the configuration, checks it, and says what comes next.
-record InitCommand(Arguments given, Clock clock, Streams streams) implements Command {
+record InitCommand(Arguments given, Clock clock, CommandOutput streams) implements Command {
     private static final Option<Path> CONFIG =
             Option.file("--config", "The file to write. Default: " + Usage.CONFIG + " for root, else quorate.yaml.");
     private static final Option<String> NAME = Option.text("--name", "NAME", "A name for the cluster. Default: main.");
@@ -32,41 +39,42 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
 
     static final Usage USAGE = Usage.of(
                     "init", "Finds your cluster and writes the configuration. Changes no host.", InitCommand::new)
-            .with(EtcdOptions.ALL)
-            .with(CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH, TUNNEL)
-            .taking(ENDPOINT)
-            .asIn(
+            .withOptions(EtcdOptions.ALL)
+            .withOptions(CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH, TUNNEL)
+            .withOperands(ENDPOINT)
+            .withExamples(
                     "init 10.0.1.1:2379",
                     "init --certs /etc/kubernetes/pki/etcd",
                     "init --inventory hosts.ini --people alice,bob,carol");
 
     @Override
     public int run() throws InterruptedException, CannotSetUp {
-        JavaLogging.redirect();
+        JavaLoggingBridge.redirect();
         var config = given.get(CONFIG).orElse(Setup.isRoot() ? Usage.CONFIG : Path.of("quorate.yaml"));
-        var setup = new Setup(config, config.equals(Usage.CONFIG), choices(), System.getenv(), streams.dialog());
+        var setup = new Setup(config, config.equals(Usage.CONFIG), setupChoices(), System.getenv(), streams.dialog());
         streams.print(List.of("Looking for etcd ..."));
-        var written = setup.write(hints(), clock);
+        var written = setup.write(discoveryHints(), clock);
         var read = ConfigurationFile.read(config);
         var check = new CheckCommand(Optional.of(config), List.of(), false, clock, streams);
         // Skips premature findings: the hosts do not have the new key yet, and the service creates the console's
         // folder.
-        check.print(check.findings(withoutLogins(read, written.tunneled()), Optional.empty()).stream()
+        check.print(check.runChecks(withoutLogins(read, written.tunneled()), Optional.empty()).stream()
                 .filter(finding -> !finding.what().startsWith("host ")
                         && !(written.forService() && finding.what().startsWith("console ")))
                 .toList());
-        return streams.print(next(written, config, given.get(SSH_USER).isPresent()));
+        return streams.print(
+                describeNextSteps(written, config, given.get(SSH_USER).isPresent()));
     }
 
-    private Hints hints() {
-        var hints = EtcdOptions.in(given);
+    private Hints discoveryHints() {
+        var hints = EtcdOptions.parse(given);
         return given.get(ENDPOINT)
                 .filter(word -> !word.isEmpty())
                 .map(hints::at)
                 .orElse(hints);
     }
 
-    private Setup.Choices choices() {
+    private Setup.Choices setupChoices() {
         return new Setup.Choices(
                 given.get(NAME),
                 given.get(PEOPLE),
@@ -93,7 +101,7 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
                 read.paging());
     }
 
-    private static List<String> next(Setup.Written written, Path config, boolean hasUser) {
+    private static List<String> describeNextSteps(Setup.Written written, Path config, boolean hasUser) {
         var lines = new ArrayList<String>();
         written.grant()
                 .ifPresent(command -> lines.addAll(List.of(
@@ -112,14 +120,15 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
                         "  " + command)));
         lines.addAll(List.of(
                 "",
-                "This starts the bot; `" + (written.forService() ? "quorate chat" : Usage.again("chat", config))
+                "This starts the bot; `"
+                        + (written.forService() ? "quorate chat" : Usage.commandLineFor("chat", config))
                         + "` talks to it:",
                 written.forService()
                         ? "  sudo systemctl enable --now quorate && for login in " + String.join(" ", written.people())
                                 + "; do sudo usermod -aG quorate $login; done   # they must log in again"
-                        : "  " + Usage.again("serve", config),
+                        : "  " + Usage.commandLineFor("serve", config),
                 "",
-                "next: " + Usage.again("health", config)));
+                "next: " + Usage.commandLineFor("health", config)));
         return lines;
     }
 }

@@ -1,23 +1,27 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Usage;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /// `quorate manual`: the help of all commands as a man page.
-record ManualCommand(Streams streams) implements Command {
-    static final Usage USAGE = Usage.of("manual", "Prints the man page.", (_, _, streams) -> new ManualCommand(streams))
-            .asIn("manual | man -l -");
+record ManualCommand(CommandOutput streams) implements Command {
+    static final Usage USAGE = Usage.of(
+                    "manual", "Prints the man page.", (_, _, commandOutput) -> new ManualCommand(commandOutput))
+            .withExamples("manual | man -l -");
 
     @Override
     public int run() {
-        return streams.print(List.of(page().stripTrailing()));
+        return streams.print(List.of(renderManPage().stripTrailing()));
     }
 
-    private static String page() {
+    private static String renderManPage() {
         return ".TH QUORATE 1\n.SH NAME\nquorate \\- repair etcd from a chat, after a second person has approved\n"
-                + CommandList.commands()
+                + CommandList.allCommands()
                         .map(command -> ".SH \"" + command.qualifiedName(" ").toUpperCase(Locale.ROOT) + "\"\n.nf\n"
                                 + command.commandLine()
                                         .setUsageHelpWidth(72)

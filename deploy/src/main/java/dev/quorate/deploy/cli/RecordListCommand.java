@@ -2,6 +2,11 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.core.command.DurationParser;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.record.IncidentList;
 import dev.quorate.deploy.record.RunList;
 import java.time.Instant;
@@ -9,7 +14,7 @@ import java.time.format.DateTimeParseException;
 import java.util.stream.Stream;
 
 /// `quorate record list`.
-record RecordListCommand(Arguments given, Clock clock, Streams streams) implements Command {
+public record RecordListCommand(Arguments given, Clock clock, CommandOutput streams) implements Command {
     private static final Option<String> SINCE =
             Option.text("--since", "TIME", "Only runs since then, such as 12h, 7d or 2026-12-01.");
     private static final Option<String> CLUSTER = Option.text("--cluster", "CLUSTER", "Only the runs of this cluster.");
@@ -17,17 +22,17 @@ record RecordListCommand(Arguments given, Clock clock, Streams streams) implemen
 
     static final Usage USAGE = Usage.of(
                     "list", "Lists all runs and then all incidents, the newest first.", RecordListCommand::new)
-            .with(SINCE, CLUSTER, LIMIT, Option.CONFIG, Option.JSON)
-            .asIn("record list --since 7d --limit 20");
+            .withOptions(SINCE, CLUSTER, LIMIT, Option.CONFIG, Option.JSON)
+            .withExamples("record list --since 7d --limit 20");
 
     @Override
     public int run() {
-        var filter = filter();
-        return new RecordReader(given.config(), streams).withJournal(journal -> {
+        var filter = parseFilter();
+        return new AuditRecordReader(given.configFile(), streams).withAuditRecord(journal -> {
             var runs = RunList.of(journal, filter);
             var incidents = new IncidentList(journal.incidents(), filter);
             return streams.print(
-                    given.json(),
+                    given.wantsJson(),
                     Stream.concat(runs.json().stream(), incidents.json().stream())
                             .toList(),
                     Stream.concat(runs.lines().stream(), incidents.lines().stream())
@@ -35,25 +40,26 @@ record RecordListCommand(Arguments given, Clock clock, Streams streams) implemen
         });
     }
 
-    RunList.Filter filter() {
+    public RunList.Filter parseFilter() {
         int limit = given.get(LIMIT).orElse(Integer.MAX_VALUE);
         if (limit < 1) {
-            throw given.wrong("--limit must be 1 or more.");
+            throw given.usageError("--limit must be 1 or more.");
         }
-        return new RunList.Filter(given.get(SINCE).map(this::since).orElse(Instant.EPOCH), given.get(CLUSTER), limit);
+        return new RunList.Filter(
+                given.get(SINCE).map(this::parseSince).orElse(Instant.EPOCH), given.get(CLUSTER), limit);
     }
 
-    private Instant since(String text) {
+    private Instant parseSince(String text) {
         var ambiguity = DurationParser.findAmbiguity(text);
         if (ambiguity.isPresent()) {
-            throw given.wrong("--since " + ambiguity.get() + ".");
+            throw given.usageError("--since " + ambiguity.get() + ".");
         }
         try {
             return DurationParser.parse(text)
                     .map(ago -> clock.now().minus(ago))
                     .orElseGet(() -> Instant.parse(text.contains(":") ? text : text + "T00:00:00Z"));
         } catch (DateTimeParseException _) {
-            throw given.wrong("--since must look like 30m, 12h, 7d, 2026-12-01 or 2026-12-01T03:00:00Z.");
+            throw given.usageError("--since must look like 30m, 12h, 7d, 2026-12-01 or 2026-12-01T03:00:00Z.");
         }
     }
 }

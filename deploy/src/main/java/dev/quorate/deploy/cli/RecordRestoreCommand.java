@@ -1,6 +1,12 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Operand;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.journal.Backup;
@@ -9,23 +15,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// `quorate record restore`.
-record RecordRestoreCommand(Arguments given, Streams streams) implements Command {
+record RecordRestoreCommand(Arguments given, CommandOutput streams) implements Command {
     private static final Operand FILE = Operand.required("FILE", "A file that `quorate record backup` wrote.");
 
-    static final Usage USAGE = Usage.of("restore", """
-        Puts a backup in the place of the bot's store. Does not touch etcd.
-        Stop the bot first. A SQLite store is moved aside. A PostgreSQL database must be empty.\
-        """, (given, _, streams) -> new RecordRestoreCommand(given, streams))
-            .with(Option.CONFIG)
-            .taking(FILE)
-            .asIn("record restore /var/backups/quorate-2026-11-22.db");
+    static final Usage USAGE = Usage.of(
+                    "restore", """
+                    Puts a backup in the place of the bot's store. Does not touch etcd.
+                    Stop the bot first. A SQLite store is moved aside. A PostgreSQL database must be empty.\
+                    """, (given, _, commandOutput) -> new RecordRestoreCommand(given, commandOutput))
+            .withOptions(Option.CONFIG)
+            .withOperands(FILE)
+            .withExamples("record restore /var/backups/quorate-2026-11-22.db");
 
     @Override
     public int run() {
-        var backup = new Backup(Arguments.path(given.get(FILE).orElseThrow()));
-        var store = ConfigurationFile.readStore(given.config());
+        var backup = new Backup(Arguments.parsePath(given.get(FILE).orElseThrow()));
+        var store = ConfigurationFile.readStore(given.configFile());
         if (!backup.exists()) {
-            return streams.failed("I restored nothing: " + backup.file()
+            return streams.fail("I restored nothing: " + backup.file()
                     + " is not a backup that you can read. Name a file that `quorate record backup` wrote.");
         }
         try {
@@ -36,7 +43,7 @@ record RecordRestoreCommand(Arguments given, Streams streams) implements Command
             lines.add("Start the bot:  systemctl start quorate");
             return streams.print(lines);
         } catch (StoreException e) {
-            return streams.failed(String.valueOf(e.getMessage()));
+            return streams.fail(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -2,6 +2,12 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Operand;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.RecordFile;
 import dev.quorate.deploy.store.LostEvents;
@@ -14,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// `quorate record verify`.
-record RecordVerifyCommand(Arguments given, Streams streams) implements Command {
+record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Command {
     private static final Option<String> CHECKPOINT = Option.text(
             "--checkpoint",
             "CHECKPOINT",
@@ -22,35 +28,37 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
     private static final Operand FILE =
             Operand.optional("FILE", "A backup, or an export in JSON. Default: the configured store.");
 
-    static final Usage USAGE = Usage.of("verify", """
-        Checks the record against its hashes.
-        If an event does not match, it names the first such event and exits 1.\
-        """, (given, _, streams) -> new RecordVerifyCommand(given, streams))
-            .with(Option.CONFIG, CHECKPOINT)
-            .taking(FILE)
-            .asIn("record verify");
+    static final Usage USAGE = Usage.of(
+                    "verify", """
+                    Checks the record against its hashes.
+                    If an event does not match, it names the first such event and exits 1.\
+                    """, (given, _, commandOutput) -> new RecordVerifyCommand(given, commandOutput))
+            .withOptions(Option.CONFIG, CHECKPOINT)
+            .withOperands(FILE)
+            .withExamples("record verify");
 
     @Override
     public int run() {
-        var witness = given.get(CHECKPOINT).map(this::checkpoint);
+        var witness = given.get(CHECKPOINT).map(this::parseCheckpoint);
         return given.get(FILE)
-                .map(Arguments::path)
+                .map(Arguments::parsePath)
                 .map(file -> new Backup(file).exists()
-                        ? ofBackup(file, witness)
-                        : told(file.toString(), RecordFile.verify(file, witness), unproven(witness)))
-                .orElseGet(() -> new RecordReader(given.config(), streams)
-                        .withJournal(journal -> told("the record", verified(journal, witness), older(journal))));
+                        ? verifyBackup(file, witness)
+                        : printResult(file.toString(), RecordFile.verify(file, witness), oldCheckpointCaveat(witness)))
+                .orElseGet(() -> new AuditRecordReader(given.configFile(), streams)
+                        .withAuditRecord(journal ->
+                                printResult("the record", verifyRecord(journal, witness), rollbackWarning(journal))));
     }
 
-    private int ofBackup(Path file, Optional<AuditCheckpoint> witness) {
+    private int verifyBackup(Path file, Optional<AuditCheckpoint> witness) {
         try (var journal = SqliteJournal.openForReading(file)) {
-            return told(file.toString(), verified(journal, witness), doubts(file, journal));
+            return printResult(file.toString(), verifyRecord(journal, witness), backupCaveats(file, journal));
         } catch (StoreException e) {
-            return streams.failed(String.valueOf(e.getMessage()));
+            return streams.fail(String.valueOf(e.getMessage()));
         }
     }
 
-    private static String doubts(Path file, SqlJournal copy) {
+    private static String backupCaveats(Path file, SqlJournal copy) {
         var doubts = (Backup.keyOf(file).isPresent() ? "" : " It has no key beside it, so no signature was checked.")
                 + (copy.backedUpAt().isPresent()
                         ? ""
@@ -59,40 +67,40 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
     }
 
     /// Returns a warning if the store is an older copy, which matches its hashes too.
-    private String older(SqlJournal journal) {
+    private String rollbackWarning(SqlJournal journal) {
         return LostEvents.in(
-                        journal, LostEvents.bookmark(ConfigurationFile.readStore(given.config())), Optional.empty())
+                        journal, LostEvents.bookmark(ConfigurationFile.readStore(given.configFile())), Optional.empty())
                 .map(evidence -> ". But the record has gone back in time. " + evidence)
                 .orElse("");
     }
 
-    private AuditCheckpoint checkpoint(String typed) {
+    private AuditCheckpoint parseCheckpoint(String typed) {
         return AuditCheckpoint.parse(typed)
                 .orElseThrow(() ->
-                        given.wrong("--checkpoint must be a position and one or two hashes of 16 to 64 hex digits,"
+                        given.usageError("--checkpoint must be a position and one or two hashes of 16 to 64 hex digits,"
                                 + " separated by colons. Copy it from the chat."));
     }
 
     /// Returns a caveat for checkpoints from older versions, which lack the hash over the run.
-    private static String unproven(Optional<AuditCheckpoint> witness) {
+    private static String oldCheckpointCaveat(Optional<AuditCheckpoint> witness) {
         return witness.filter(kept -> kept.ofRun().isEmpty())
                 .map(kept -> ". This old checkpoint proves only the event at " + kept.position()
                         + ". To prove the others, verify the store with it.")
                 .orElse("");
     }
 
-    private Verification verified(SqlJournal journal, Optional<AuditCheckpoint> witness) {
-        try (var _ = streams.waiting("verifying the record")) {
+    private Verification verifyRecord(SqlJournal journal, Optional<AuditCheckpoint> witness) {
+        try (var _ = streams.showProgress("verifying the record")) {
             return journal.verify(witness);
         }
     }
 
-    private int told(String what, Verification verification, String but) {
+    private int printResult(String what, Verification verification, String caveat) {
         return switch (verification) {
             case Verification.Whole(var last) ->
                 streams.print(
-                        List.of(what + " matches its hashes, up to " + last.position() + ":" + last.head() + but));
-            case Verification.Broken(var first) -> streams.failed(what + " does not match its hashes. " + first);
+                        List.of(what + " matches its hashes, up to " + last.position() + ":" + last.head() + caveat));
+            case Verification.Broken(var first) -> streams.fail(what + " does not match its hashes. " + first);
         };
     }
 }

@@ -10,6 +10,13 @@ import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.Watch;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.ExitCode;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
+import dev.quorate.deploy.wiring.BuildInfo;
 import dev.quorate.deploy.wiring.QuietLog;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
@@ -24,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /// `quorate rehearse`: the same engine, cards and rules on a cluster that exists only in memory. The user may speak as
 /// any of its people.
-record RehearseCommand(Path socket, Clock clock, Streams streams) implements Command {
+record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implements Command {
     private static final Option<Path> SOCKET = Option.file(
             "--socket",
             "Play it yourself, with `quorate chat` on this socket. The room is ops. The people are alice, bob and"
@@ -32,64 +39,64 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
 
     static final Usage USAGE = Usage.of(
                     "rehearse", "Plays a repair on a simulated cluster. Touches nothing real.", RehearseCommand::of)
-            .with(SOCKET)
-            .asIn("rehearse");
+            .withOptions(SOCKET)
+            .withExamples("rehearse");
 
     private static final Logger LOG = LoggerFactory.getLogger(RehearseCommand.class);
 
     /// How long the web page stays up after the repair.
     private static final Duration STAY = Duration.ofMinutes(15);
 
-    private interface Play {
-        int whileServing(RehearsalStage stage) throws InterruptedException;
+    private interface Scenario {
+        int play(RehearsalBot bot) throws InterruptedException;
     }
 
-    private static Command of(Arguments given, Clock clock, Streams streams) {
+    private static Command of(Arguments given, Clock clock, CommandOutput commandOutput) {
         return given.get(SOCKET)
-                .<Command>map(socket -> new RehearseCommand(socket, clock, streams))
-                .orElse(() -> tour(clock, streams));
+                .<Command>map(socket -> new RehearseCommand(socket, clock, commandOutput))
+                .orElse(() -> playScriptedRepair(clock, commandOutput));
     }
 
     @Override
     public int run() throws InterruptedException {
-        return serve(new MemoryAuditRecord().toStore(), _ -> {
+        return withRunningBot(new MemoryAuditRecord().toStore(), _ -> {
             LOG.info(
                     "quorate {} ready, 1 rehearsal cluster, console at {}",
-                    Build.running().version(),
+                    BuildInfo.current().version(),
                     socket);
             new CountDownLatch(1).await();
-            return Exit.GOOD;
+            return ExitCode.GOOD;
         });
     }
 
     /// Plays the parts of alice and bob automatically, and keeps the record in a new folder.
-    private static int tour(Clock clock, Streams streams) throws InterruptedException {
+    private static int playScriptedRepair(Clock clock, CommandOutput commandOutput) throws InterruptedException {
         try {
             var folder = Files.createTempDirectory("quorate-rehearsal-");
             var config = Files.writeString(folder.resolve("quorate.yaml"), "store: sqlite:record.db\n");
-            var rehearsal = new RehearseCommand(folder.resolve("chat.sock"), clock, streams);
+            var rehearsal = new RehearseCommand(folder.resolve("chat.sock"), clock, commandOutput);
             try (var _ = new QuietLog(Watch.class.getPackage());
                     var journal = SqliteJournal.open(folder.resolve("record.db"))) {
-                return rehearsal.serve(journal.store(), stage -> rehearsal.play(stage, journal, config));
+                return rehearsal.withRunningBot(journal.store(), bot -> rehearsal.playRepair(bot, journal, config));
             }
         } catch (IOException | AuditRecord.StoreException e) {
-            return streams.failed("the record of the rehearsal cannot be written: " + e.getMessage());
+            return commandOutput.fail("the record of the rehearsal cannot be written: " + e.getMessage());
         }
     }
 
-    private int play(RehearsalStage stage, AuditRecord auditRecord, Path config) throws InterruptedException {
-        if (say("alice", "replace member 10.0.1.2 because its disk was wiped", "--no-wait") != Exit.GOOD) {
-            return Exit.BAD;
+    private int playRepair(RehearsalBot bot, AuditRecord auditRecord, Path config) throws InterruptedException {
+        if (sendAs("alice", "replace member 10.0.1.2 because its disk was wiped", "--no-wait") != ExitCode.GOOD) {
+            return ExitCode.BAD;
         }
         var plan = RunProgress.of(auditRecord.entries(auditRecord.runs().getFirst()))
                 .digest()
                 .brief();
-        var code = say("bob", "approve " + plan);
+        var code = sendAs("bob", "approve " + plan);
         streams.print(List.of(""));
-        if (code == Exit.GOOD && !printIncident(Notice.Incident.Stage.OVER)) {
-            return streams.failed("the watch did not say in time that it is over.");
+        if (code == ExitCode.GOOD && !printIncident(Notice.Incident.Stage.OVER)) {
+            return streams.fail("the watch did not say in time that it is over.");
         }
-        var stays = Streams.isTerminal() && stage.link().isPresent();
+        var stays = CommandOutput.isTerminal() && bot.signInLink().isPresent();
         streams.print(List.of(
                 "",
                 "That cluster was simulated; nothing real was touched. To read its post-mortem:",
@@ -102,7 +109,7 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
         streams.print(List.of("next: " + (Files.exists(Usage.CONFIG) ? "sudo " : "")
                 + "quorate init ENDPOINT   (a member of your own cluster, as in 10.0.1.1:2379)"));
         if (stays) {
-            printLink(stage);
+            printLink(bot);
             awaitEnter();
         }
         return code;
@@ -120,33 +127,33 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
                 .join(STAY);
     }
 
-    private int say(String person, String command, String... options) {
+    private int sendAs(String person, String command, String... options) {
         streams.print(List.of("", person + "> " + command));
         var all = Stream.concat(Stream.of("--timeout=60", "-c", command), Stream.of(options));
-        return chat(person, all.toArray(String[]::new)).run();
+        return chatCommand(person, all.toArray(String[]::new)).run();
     }
 
-    private int serve(Store store, Play play) throws InterruptedException {
-        try (var stage = new RehearsalStage(socket, store, clock)) {
+    private int withRunningBot(Store store, Scenario scenario) throws InterruptedException {
+        try (var bot = new RehearsalBot(socket, store, clock)) {
             streams.print(List.of("etcd on 10.0.1.2 dies, and its disk is wiped. Nobody has asked anything yet.", ""));
-            stage.begin();
+            bot.start();
             if (!printIncident(Notice.Incident.Stage.BEGUN)) {
-                return streams.failed("the watch did not notice the dead member in time.");
+                return streams.fail("the watch did not notice the dead member in time.");
             }
-            printLink(stage);
-            return play.whileServing(stage);
+            printLink(bot);
+            return scenario.play(bot);
         } catch (CannotListen e) {
-            return streams.failed(String.valueOf(e.getMessage()));
+            return streams.fail(String.valueOf(e.getMessage()));
         }
     }
 
-    private boolean printIncident(Notice.Incident.Stage stage) throws InterruptedException {
-        return new IncidentReader(chat("carol").options(), streams.out())
-                .awaitAndPrint(stage, RehearsalStage.LONGEST_WAIT);
+    private boolean printIncident(Notice.Incident.Stage bot) throws InterruptedException {
+        return new IncidentReader(chatCommand("carol").clientOptions(), streams.out())
+                .awaitAndPrint(bot, RehearsalBot.LONGEST_WAIT);
     }
 
-    private void printLink(RehearsalStage stage) {
-        stage.link()
+    private void printLink(RehearsalBot bot) {
+        bot.signInLink()
                 .ifPresent(link -> streams.print(List.of(
                         "",
                         "The web page. This link signs you in once, within " + SignInLinks.VALID.toMinutes()
@@ -154,8 +161,8 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
                         "  " + link)));
     }
 
-    private ChatCommand chat(String person, String... options) {
+    private ChatCommand chatCommand(String person, String... options) {
         var words = Stream.concat(Stream.of("chat", "--socket=" + socket, "--as=" + person), Stream.of(options));
-        return new ChatCommand(Arguments.parse(CommandList.parser(), words.toArray(String[]::new)), streams);
+        return new ChatCommand(Arguments.parse(CommandList.newParser(), words.toArray(String[]::new)), streams);
     }
 }

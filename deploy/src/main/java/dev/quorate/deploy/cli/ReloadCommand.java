@@ -1,6 +1,11 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
+import dev.quorate.deploy.serve.ReloadSocket;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -17,14 +22,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// `quorate reload`, which is what `systemctl reload` runs.
-record ReloadCommand(Path config, Clock clock, Streams streams) implements Command {
+record ReloadCommand(Path config, Clock clock, CommandOutput streams) implements Command {
     static final Usage USAGE = Usage.of(
-                    "reload", """
+                    "reload",
+                    """
                     Makes the running bot apply its configuration again.
                     Exits 1 and says why if the bot goes on with the configuration from before.\
-                    """, (given, clock, streams) -> new ReloadCommand(given.config(), clock, streams))
-            .with(Option.CONFIG)
-            .asIn("reload");
+                    """,
+                    (given, clock, commandOutput) -> new ReloadCommand(given.configFile(), clock, commandOutput))
+            .withOptions(Option.CONFIG)
+            .withExamples("reload");
 
     /// A bot that has just been started needs a moment to open its socket.
     private static final Duration STARTING = Duration.ofSeconds(10);
@@ -36,10 +43,10 @@ record ReloadCommand(Path config, Clock clock, Streams streams) implements Comma
     public int run() throws InterruptedException {
         var socket = ReloadSocket.find(config);
         try (var channel = connect(socket)) {
-            return told(ask(channel));
+            return printResult(requestReload(channel));
         } catch (IOException e) {
-            return streams.failed("not reloaded: no bot with " + config + " answers at " + socket + " ("
-                    + e.getMessage() + "). Run this with sudo. If `store` has changed, restart the bot.");
+            return streams.fail("not reloaded: no bot with " + config + " answers at " + socket + " (" + e.getMessage()
+                    + "). Run this with sudo. If `store` has changed, restart the bot.");
         }
     }
 
@@ -51,7 +58,7 @@ record ReloadCommand(Path config, Clock clock, Streams streams) implements Comma
         return SocketChannel.open(UnixDomainSocketAddress.of(socket));
     }
 
-    private static String ask(SocketChannel channel) throws IOException, InterruptedException {
+    private static String requestReload(SocketChannel channel) throws IOException, InterruptedException {
         channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
         var answer = new FutureTask<>(() -> Channels.newInputStream(channel).readNBytes(LONGEST_ANSWER));
         Thread.ofVirtual().start(answer);
@@ -62,11 +69,11 @@ record ReloadCommand(Path config, Clock clock, Streams streams) implements Comma
         }
     }
 
-    private int told(String answer) {
+    private int printResult(String answer) {
         if (answer.equals(ReloadSocket.RELOADED)) {
             return streams.print(List.of("The bot has applied " + config + "."));
         }
-        return streams.failed(
+        return streams.fail(
                 answer.isEmpty()
                         ? "not reloaded: the bot has ended or does not answer. See its log."
                         : "not reloaded. The people and rules from before still apply.\n" + answer);

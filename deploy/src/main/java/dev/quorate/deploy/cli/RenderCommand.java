@@ -4,18 +4,26 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.ExitCode;
+import dev.quorate.deploy.cli.io.Operand;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
 import dev.quorate.deploy.provision.RenderedFiles;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
+import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.runbooks.provision.HostFileFormat;
 import dev.quorate.runbooks.provision.HostFileRenderer;
 import dev.quorate.runbooks.provision.NewHost;
 import java.util.List;
 
 /// `quorate render`: observes a cluster and prints the files of a host that is to join it.
-record RenderCommand(Arguments given, Clock clock, Streams streams) implements Command {
+record RenderCommand(Arguments given, Clock clock, CommandOutput streams) implements Command {
     private static final Option<HostFileFormat> FORM = Option.of(
             "--form",
             "FORM",
@@ -30,49 +38,50 @@ record RenderCommand(Arguments given, Clock clock, Streams streams) implements C
                     "render",
                     "Prints the files that a new host needs to join a cluster. Changes nothing.",
                     RenderCommand::new)
-            .with(FORM, Option.CONFIG, Option.JSON)
-            .taking(CLUSTER, NAME, ADDRESS)
-            .asIn("render prod node4 10.0.1.4 --form kubeadm");
+            .withOptions(FORM, Option.CONFIG, Option.JSON)
+            .withOperands(CLUSTER, NAME, ADDRESS)
+            .withExamples("render prod node4 10.0.1.4 --form kubeadm");
 
     @Override
     public int run() throws InterruptedException {
-        var host = host();
-        var configuration = ConfigurationFile.read(given.config());
-        JavaLogging.redirect();
+        var host = parseNewHost();
+        var configuration = ConfigurationFile.read(given.configFile());
+        JavaLoggingBridge.redirect();
         try (var connections = new ClusterConnections(configuration, clock)) {
-            return render(connections.named(given.get(CLUSTER), given.config()).getFirst(), host);
+            return render(
+                    connections.named(given.get(CLUSTER), given.configFile()).getFirst(), host);
         }
     }
 
-    private NewHost host() {
-        if (!NewHost.isValidName(given.word(NAME))) {
-            throw given.wrong("NAME may only contain letters, digits and ._:- and must not start with a dash.");
+    private NewHost parseNewHost() {
+        if (!NewHost.isValidName(given.requireOperand(NAME))) {
+            throw given.usageError("NAME may only contain letters, digits and ._:- and must not start with a dash.");
         }
-        if (!NewHost.isValidAddress(given.word(ADDRESS))) {
-            throw given.wrong("ADDRESS must be the IP address or DNS name of one host, without a port.");
+        if (!NewHost.isValidAddress(given.requireOperand(ADDRESS))) {
+            throw given.usageError("ADDRESS must be the IP address or DNS name of one host, without a port.");
         }
-        return new NewHost(given.word(NAME), new Address(given.word(ADDRESS)));
+        return new NewHost(given.requireOperand(NAME), new Address(given.requireOperand(ADDRESS)));
     }
 
     private int render(ConnectedCluster connected, NewHost host) throws InterruptedException {
         ClusterState seen;
-        try (var _ = streams.waiting("looking")) {
-            seen = new ClusterLook(clock, CheckCommand.LOOK).at(connected);
+        try (var _ = streams.showProgress("looking")) {
+            seen = new ClusterLook(clock, CheckCommand.OBSERVATION_TIMEOUT).at(connected);
         }
         return switch (HostFileRenderer.render(seen, connected.inventory().id(), host)) {
             case HostFileRenderer.Rendered(var rendering) -> {
                 var files = new RenderedFiles(host, rendering, given.get(FORM));
-                yield streams.print(given.json(), files.json(clock.now()), files.lines());
+                yield streams.print(given.wantsJson(), files.json(clock.now()), files.lines());
             }
-            case HostFileRenderer.Refused(var refusal) -> refuse(refusal);
+            case HostFileRenderer.Refused(var refusal) -> printRefusal(refusal);
         };
     }
 
-    private int refuse(Refusal refusal) {
-        if (given.json()) {
+    private int printRefusal(Refusal refusal) {
+        if (given.wantsJson()) {
             streams.print(List.of(RenderedFiles.json(clock.now(), refusal).toString()));
-            return Exit.BAD;
+            return ExitCode.BAD;
         }
-        return streams.failed(refusal.text());
+        return streams.fail(refusal.text());
     }
 }

@@ -1,18 +1,24 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 
 /// `quorate serve`.
-record ServeCommand(Arguments given, Clock clock, Streams streams) implements Command {
-    static final Usage USAGE =
-            Usage.of("serve", """
-                Runs the bot in the foreground.
-                SIGHUP reloads the configuration. SIGTERM stops the bot; open runs continue at its next start.\
-                """, ServeCommand::new).with(Option.CONFIG).asIn("serve --config quorate.yaml");
+record ServeCommand(Arguments given, Clock clock, CommandOutput streams) implements Command {
+    static final Usage USAGE = Usage.of("serve", """
+        Runs the bot in the foreground.
+        SIGHUP reloads the configuration. SIGTERM stops the bot; open runs continue at its next start.\
+        """, ServeCommand::new)
+            .withOptions(Option.CONFIG)
+            .withExamples("serve --config quorate.yaml");
 
     @Override
     public int run() throws InterruptedException {
-        return new Serving(given.config(), ConfigurationFile.read(given.config()), clock, streams).run();
+        return new ServerProcess(given.configFile(), ConfigurationFile.read(given.configFile()), clock, streams).run();
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.cli;
+package dev.quorate.deploy.wiring;
 
 import java.io.File;
 import java.io.IOException;
@@ -12,20 +12,22 @@ import java.util.Objects;
 
 /// Identifies this build. Builds are reproducible, so the ID is the hash of our own jars. Two machines with the same
 /// ID run the same program.
-record Build(String version, String id) {
+public record BuildInfo(String version, String id) {
     private static final int SHORT = 12;
 
-    static Build running() {
-        var version = Build.class.getPackage().getImplementationVersion();
-        return version == null ? new Build("unpackaged", "none") : new Build(version, id(jars(version)));
+    public static BuildInfo current() {
+        var version = BuildInfo.class.getPackage().getImplementationVersion();
+        return version == null
+                ? new BuildInfo("unpackaged", "none")
+                : new BuildInfo(version, hashJars(findJars(version)));
     }
 
-    String line() {
+    public String describe() {
         return "quorate " + version + ", build " + id + ", Java " + Runtime.version();
     }
 
     /// Our jars are next to the jar that was started, and have its version.
-    private static List<Path> jars(String version) {
+    private static List<Path> findJars(String version) {
         var started = Path.of(System.getProperty("java.class.path", "").split(File.pathSeparator, 2)[0]);
         var folder = Objects.requireNonNull(started.toAbsolutePath().getParent(), "a jar is in a folder");
         try (var files = Files.list(folder)) {
@@ -37,7 +39,7 @@ record Build(String version, String id) {
         }
     }
 
-    private static String id(List<Path> jars) {
+    private static String hashJars(List<Path> jars) {
         try {
             var hash = MessageDigest.getInstance("SHA-256");
             for (var jar : jars) {

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.cli;
+package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -27,11 +27,11 @@ import org.slf4j.LoggerFactory;
 /// The socket through which `quorate reload` triggers a reload and learns the outcome, which a signal cannot report.
 /// The client sends one byte. The answer is `reloaded`, or one line for each cause of failure. Only the bot's user and
 /// root can connect.
-final class ReloadSocket {
+public final class ReloadSocket {
     /// How long the bot tries. With the client's margin, that is within the 90 s that systemd gives a reload.
-    static final Duration LONGEST = Duration.ofSeconds(65);
+    public static final Duration LONGEST = Duration.ofSeconds(65);
 
-    static final String RELOADED = "reloaded";
+    public static final String RELOADED = "reloaded";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReloadSocket.class);
     private static final Path PACKAGED = Path.of("/run/quorate");
@@ -45,23 +45,23 @@ final class ReloadSocket {
     }
 
     /// Prefers systemd's folder, which is known even if the file has become unreadable or names another store.
-    static ReloadSocket of(Path config, Store store) {
-        return new ReloadSocket(runtimeFolder().orElseGet(store::folder).resolve(name(config)));
+    public static ReloadSocket of(Path config, Store store) {
+        return new ReloadSocket(runtimeFolder().orElseGet(store::folder).resolve(socketName(config)));
     }
 
     /// Returns where the bot that was started with this file listens, or will once it has started. The file is read
     /// last, because a reload must also reach the bot if the file is broken or names another store.
-    static Path find(Path config) {
-        var name = name(config);
+    public static Path find(Path config) {
+        var name = socketName(config);
         return runtimeFolder()
                 .map(folder -> folder.resolve(name))
                 .or(() -> Optional.of(PACKAGED.resolve(name)).filter(Files::exists))
-                .or(() -> onlyOpen(name))
+                .or(() -> findOpenSocket(name))
                 .orElseGet(() -> ConfigurationFile.readStore(config).folder().resolve(name));
     }
 
     /// Anybody can open a socket of this name, but only beside the bot's. So a second one makes both unusable.
-    private static Optional<Path> onlyOpen(String name) {
+    private static Optional<Path> findOpenSocket(String name) {
         try {
             var found = new String(Files.readAllBytes(OPEN_SOCKETS), StandardCharsets.UTF_8)
                     .lines()
@@ -82,18 +82,18 @@ final class ReloadSocket {
     }
 
     /// Bots with different files may share a folder.
-    private static String name(Path config) {
+    private static String socketName(Path config) {
         return "reload-"
                 + Fingerprint.sha256(config.toAbsolutePath().normalize().toString())
                         .substring(0, 8) + ".sock";
     }
 
     /// A bot works without the socket. `quorate reload` then fails, and SIGHUP still works.
-    void listen(Supplier<List<String>> reload) {
+    public void listen(Supplier<List<String>> reload) {
         try {
             var channel = open();
             listening = true;
-            Thread.ofPlatform().daemon().name("reload").start(() -> serve(channel, reload));
+            Thread.ofPlatform().daemon().name("reload").start(() -> acceptClients(channel, reload));
         } catch (IOException e) {
             LOG.warn("`quorate reload` cannot reach this bot at {}: {}. SIGHUP still works.", socket, e.getMessage());
         }
@@ -104,7 +104,7 @@ final class ReloadSocket {
                 Objects.requireNonNull(socket.getParent()),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         if (Files.exists(socket)) {
-            clearDead();
+            removeStaleSocket();
         }
         var channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
@@ -117,7 +117,7 @@ final class ReloadSocket {
         }
     }
 
-    private void clearDead() throws IOException {
+    private void removeStaleSocket() throws IOException {
         try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             throw new IOException("another bot listens there");
         } catch (ConnectException _) {
@@ -125,11 +125,11 @@ final class ReloadSocket {
         }
     }
 
-    private static void serve(ServerSocketChannel channel, Supplier<List<String>> reload) {
+    private static void acceptClients(ServerSocketChannel channel, Supplier<List<String>> reload) {
         while (channel.isOpen()) {
             try {
                 var client = channel.accept();
-                Thread.ofVirtual().name("reload").start(() -> answer(client, reload));
+                Thread.ofVirtual().name("reload").start(() -> answerClient(client, reload));
             } catch (IOException e) {
                 LOG.warn("`quorate reload` cannot reach this bot any more. SIGHUP still works.", e);
                 return;
@@ -138,7 +138,7 @@ final class ReloadSocket {
     }
 
     /// A client that sends nothing is a second bot, which checks whether this one is alive.
-    private static void answer(SocketChannel client, Supplier<List<String>> reload) {
+    private static void answerClient(SocketChannel client, Supplier<List<String>> reload) {
         try (client) {
             if (client.read(ByteBuffer.allocate(1)) == 1) {
                 var causes = reload.get();
@@ -152,7 +152,7 @@ final class ReloadSocket {
     }
 
     /// The process is ending, which closes the channel.
-    void close() {
+    public void close() {
         try {
             if (listening) {
                 Files.deleteIfExists(socket);

@@ -1,5 +1,7 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.deploy.cli.io.Arguments;
+import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.setup.Hints;
 import java.nio.file.Path;
 import java.util.List;
@@ -7,19 +9,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What `health` and `diagnose` observe, and how they print it. `config` is empty where none was named.
-record LookOptions(Optional<Path> config, Optional<String> cluster, Hints hints, boolean watch, boolean json) {
+public record ObservationOptions(
+        Optional<Path> config, Optional<String> cluster, Hints hints, boolean watch, boolean json) {
     private static final Option<Boolean> WATCH = Option.flag("--watch", "Look every 2 s, and print each change.");
 
     static final List<Option<?>> ALL = Stream.concat(
                     EtcdOptions.ALL.stream(), Stream.<Option<?>>of(Option.CONFIG, Option.JSON, WATCH))
             .toList();
 
-    static LookOptions of(Arguments given, Optional<String> cluster) {
-        return new LookOptions(
+    static ObservationOptions of(Arguments given, Optional<String> cluster) {
+        return new ObservationOptions(
                 given.get(Option.CONFIG),
                 cluster.filter(word -> !word.isEmpty()),
-                EtcdOptions.in(given),
+                EtcdOptions.parse(given),
                 given.isOn(WATCH),
-                given.json());
+                given.wantsJson());
     }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `quorate serve` as a process of its own, ended by signals.
 @Tag("slow")
-final class ServingTest {
+final class ServerProcessTest {
     @TempDir
     Path temporary;
 
@@ -100,7 +100,7 @@ final class ServingTest {
             assertThat(Await.exitCode("the end of the bot", bot)).isZero();
             assertThat(linesUntil(reader, "Serving - stopped").getLast()).endsWith("LeadershipLoop - stopped");
         }
-        assertThat(Serving.LAST).as("the last of those limits").isLessThan(Duration.ofSeconds(20));
+        assertThat(ServerProcess.STOP_DEADLINE).as("the last of those limits").isLessThan(Duration.ofSeconds(20));
         assertThat(temporary.resolve("chat.sock")).doesNotExist();
     }
 

@@ -5,13 +5,18 @@ import dev.quorate.chat.console.SighupHandler;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.serve.CannotStart;
 import dev.quorate.deploy.serve.LeadershipLoop;
+import dev.quorate.deploy.serve.ReloadSocket;
 import dev.quorate.deploy.serve.Reloads;
 import dev.quorate.deploy.serve.Watchdog;
 import dev.quorate.deploy.serve.Web;
+import dev.quorate.deploy.wiring.BuildInfo;
+import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.wiring.Wiring;
 import dev.quorate.deploy.yaml.InvalidValue;
 import java.nio.file.Path;
@@ -29,10 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The life cycle of `quorate serve`: start, report readiness, wait for a signal, shut down cleanly.
-final class Serving {
-    private static final Logger LOG = LoggerFactory.getLogger(Serving.class);
+final class ServerProcess {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
 
-    static final Duration LAST = Duration.ofSeconds(16);
+    static final Duration STOP_DEADLINE = Duration.ofSeconds(16);
 
     private final Path file;
     private final Clock clock;
@@ -45,40 +50,40 @@ final class Serving {
     private final Object oneReload = new Object();
     private final ReloadSocket reloadSocket;
 
-    private final Streams streams;
+    private final CommandOutput commandOutput;
     private final Web web;
     private volatile LeadershipLoop leadership;
-    private final AtomicInteger exit = new AtomicInteger(Exit.GOOD);
+    private final AtomicInteger exit = new AtomicInteger(ExitCode.GOOD);
 
-    Serving(Path file, Configuration configuration, Clock clock, Streams streams) {
+    ServerProcess(Path file, Configuration configuration, Clock clock, CommandOutput commandOutput) {
         this.file = file;
         this.clock = clock;
         this.configuration = configuration;
-        this.streams = streams;
+        this.commandOutput = commandOutput;
         this.reloads = new Reloads(clock);
         this.reloadSocket = ReloadSocket.of(file, configuration.store());
-        this.web = new Web(Build.running().version(), clock);
-        this.leadership = loop(configuration, clock);
+        this.web = new Web(BuildInfo.current().version(), clock);
+        this.leadership = newLeadershipLoop(configuration, clock);
     }
 
-    private LeadershipLoop loop(Configuration read, Clock time) {
+    private LeadershipLoop newLeadershipLoop(Configuration read, Clock time) {
         return new LeadershipLoop(read, Wiring.of(read, time), time, web, reloads, this::announceReady);
     }
 
     /// Returns only if the bot could not start or its disk failed. Otherwise the bot runs until the process ends.
     int run() throws InterruptedException {
-        JavaLogging.redirect();
+        JavaLoggingBridge.redirect();
         Watchdog.of(System.getenv(), web.pulse()).ifPresent(watchdog -> watchdog.start(clock));
         try {
             serveUnlessStopped();
             if (leadership.isOver()) {
                 new CountDownLatch(1).await();
             }
-            exit.set(Exit.BAD);
-            return Exit.BAD;
+            exit.set(ExitCode.BAD);
+            return ExitCode.BAD;
         } catch (CannotListen | CannotStart | StoreException e) {
             LOG.debug("the bot did not start", e);
-            return streams.failed(String.valueOf(e.getMessage()));
+            return commandOutput.fail(String.valueOf(e.getMessage()));
         }
     }
 
@@ -107,16 +112,16 @@ final class Serving {
             try {
                 leadership.begin();
             } catch (CannotListen | InterruptedException | RuntimeException e) {
-                if (!leadership.isOver() && !goBack(e)) {
+                if (!leadership.isOver() && !revertConfiguration(e)) {
                     throw e;
                 }
             }
-        } while (takeReloaded());
+        } while (applyPendingReload());
     }
 
     /// Reverts to the previous configuration if a valid file names something that cannot be opened, so that the open
     /// runs are not left without a bot.
-    private synchronized boolean goBack(Exception cause) {
+    private synchronized boolean revertConfiguration(Exception cause) {
         var before = reloads.giveUp(configuration, String.valueOf(cause.getMessage()));
         if (before.isEmpty()) {
             return false;
@@ -132,26 +137,27 @@ final class Serving {
     private List<String> reload() {
         synchronized (oneReload) {
             try {
-                return handOver(ConfigurationFile.read(file)).get(ReloadSocket.LONGEST.toSeconds(), TimeUnit.SECONDS);
+                return switchConfiguration(ConfigurationFile.read(file))
+                        .get(ReloadSocket.LONGEST.toSeconds(), TimeUnit.SECONDS);
             } catch (InvalidValue e) {
-                return notReloaded(e.lines());
+                return reportFailedReload(e.lines());
             } catch (TimeoutException _) {
-                return notReloaded(List.of("The bot did not come up within " + ReloadSocket.LONGEST.toSeconds()
+                return reportFailedReload(List.of("The bot did not come up within " + ReloadSocket.LONGEST.toSeconds()
                         + " s. It keeps trying; see its log."));
             } catch (InterruptedException | ExecutionException | RuntimeException e) {
                 LOG.error("the reload broke off", e);
-                return notReloaded(List.of("The reload broke off; see the bot's log."));
+                return reportFailedReload(List.of("The reload broke off; see the bot's log."));
             }
         }
     }
 
-    private List<String> notReloaded(List<String> causes) {
+    private List<String> reportFailedReload(List<String> causes) {
         causes.forEach(line -> LOG.error("not reloaded: {}", line));
         reloads.failed(causes);
         return causes;
     }
 
-    private synchronized Future<List<String>> handOver(Configuration read) {
+    private synchronized Future<List<String>> switchConfiguration(Configuration read) {
         if (!read.store().equals(configuration.store())) {
             throw new InvalidValue("`store` has changed. Change it back, or restart the bot to apply the file.");
         }
@@ -163,26 +169,26 @@ final class Serving {
         return outcome;
     }
 
-    private synchronized boolean takeReloaded() {
+    private synchronized boolean applyPendingReload() {
         if (reloaded.isEmpty() || stopping) {
             return false;
         }
         var _ = Thread.interrupted();
         configuration = reloaded.get();
         reloaded = Optional.empty();
-        leadership = loop(configuration, clock);
+        leadership = newLeadershipLoop(configuration, clock);
         return true;
     }
 
     private void announceReady() {
-        LOG.info("{}", ready());
+        LOG.info("{}", readyMessage());
         // An idle bot collects too rarely to give back the memory that its start needed.
         System.gc();
     }
 
-    private String ready() {
+    private String readyMessage() {
 
-        return "quorate " + Build.running().version() + " ready, "
+        return "quorate " + BuildInfo.current().version() + " ready, "
                 + Amounts.count(configuration.clusters().size(), "cluster")
                 + configuration
                         .chats()
@@ -200,11 +206,11 @@ final class Serving {
     private void stop() {
         stopping = true;
         reloadSocket.close();
-        endInTime();
+        stopWithinDeadline();
         Runtime.getRuntime().halt(exit.get());
     }
 
-    private void endInTime() {
+    private void stopWithinDeadline() {
         LOG.info("stopping: the step that runs is finished or parked, within {} s", LeadershipLoop.PARKING.toSeconds());
         var done = new CountDownLatch(1);
         Thread.ofPlatform().daemon().name("park").start(() -> {
@@ -212,7 +218,7 @@ final class Serving {
             done.countDown();
         });
         try {
-            if (!done.await(LAST.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!done.await(STOP_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("stopped without waiting any longer; the next start takes up what was left");
             }
         } catch (InterruptedException e) {

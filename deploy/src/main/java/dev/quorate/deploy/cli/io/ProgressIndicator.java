@@ -1,10 +1,10 @@
-package dev.quorate.deploy.cli;
+package dev.quorate.deploy.cli.io;
 
 import java.io.PrintStream;
 
 /// Shows progress on stderr for work that takes over a second. A terminal gets one line that is updated. A log gets an
 /// occasional line, and only for work that can be counted.
-final class ProgressIndicator implements AutoCloseable {
+public final class ProgressIndicator implements AutoCloseable {
     private static final String CLEAR = "\r\033[K";
     private static final int SECONDS_BETWEEN_LINES = 10;
 
@@ -17,18 +17,18 @@ final class ProgressIndicator implements AutoCloseable {
     ProgressIndicator(PrintStream err, String what) {
         this.err = err;
         this.what = what;
-        Thread.ofPlatform().daemon().name("waiting").start(this::tell);
+        Thread.ofPlatform().daemon().name("waiting").start(this::printUntilClosed);
     }
 
-    synchronized void done(int done, int all) {
+    public synchronized void setProgress(int done, int all) {
         count = ", " + done + " of " + all;
     }
 
-    private synchronized void tell() {
+    private synchronized void printUntilClosed() {
         try {
             for (var seconds = 1; !over; seconds++) {
                 wait(1000);
-                if (!over && Streams.isTerminal()) {
+                if (!over && CommandOutput.isTerminal()) {
                     err.print(CLEAR + what + count + ", " + seconds + " s");
                     err.flush();
                     shown = true;

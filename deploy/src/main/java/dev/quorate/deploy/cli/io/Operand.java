@@ -1,29 +1,29 @@
-package dev.quorate.deploy.cli;
+package dev.quorate.deploy.cli.io;
 
 import java.util.List;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /// A word of a command line that is no option.
-record Operand(String label, Count count, String help) {
-    enum Count {
+public record Operand(String label, Arity count, String help) {
+    enum Arity {
         ONE,
         OPTIONAL,
         ANY
     }
 
-    static Operand required(String label, String help) {
-        return new Operand(label, Count.ONE, help);
+    public static Operand required(String label, String help) {
+        return new Operand(label, Arity.ONE, help);
     }
 
-    static Operand optional(String label, String help) {
-        return new Operand(label, Count.OPTIONAL, help);
+    public static Operand optional(String label, String help) {
+        return new Operand(label, Arity.OPTIONAL, help);
     }
 
-    static Operand any(String label, String help) {
-        return new Operand(label, Count.ANY, help);
+    public static Operand any(String label, String help) {
+        return new Operand(label, Arity.ANY, help);
     }
 
-    PositionalParamSpec spec(int index) {
+    PositionalParamSpec toSpec(int index) {
         var spec = PositionalParamSpec.builder()
                 .paramLabel(label)
                 .description(help)

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.cli;
+package dev.quorate.deploy.cli.io;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.deploy.setup.Dialog;
@@ -8,52 +8,52 @@ import java.util.List;
 import java.util.Optional;
 
 /// The program's output: results go to `out`, errors to `err`. Each method returns the matching exit code.
-record Streams(PrintStream out, PrintStream err) {
-    int print(List<String> lines) {
+public record CommandOutput(PrintStream out, PrintStream err) {
+    public int print(List<String> lines) {
         // `out` itself flushes after each line, and a list can have thousands.
         var buffered = new PrintWriter(out, false, out.charset());
         lines.forEach(buffered::println);
         buffered.flush();
-        return Exit.GOOD;
+        return ExitCode.GOOD;
     }
 
     /// Prints the JSON objects, one per line, or else the lines for people.
-    int print(boolean json, List<ObjectNode> objects, List<String> lines) {
+    public int print(boolean json, List<ObjectNode> objects, List<String> lines) {
         return print(json ? objects.stream().map(ObjectNode::toString).toList() : lines);
     }
 
     /// Reports a usage or configuration error.
-    int misused(String line) {
+    public int usageError(String line) {
         err.println(line);
-        return Exit.USAGE;
+        return ExitCode.USAGE;
     }
 
-    int failed(String line) {
+    public int fail(String line) {
         err.println("quorate: " + line);
-        return Exit.BAD;
+        return ExitCode.BAD;
     }
 
-    ProgressIndicator waiting(String what) {
+    public ProgressIndicator showProgress(String what) {
         return new ProgressIndicator(err, what);
     }
 
     /// Without a terminal, `System.console()` returns null in Java 25, as it did before 22.
-    static boolean isTerminal() {
+    public static boolean isTerminal() {
         return Optional.ofNullable(System.console())
                 .map(java.io.Console::isTerminal)
                 .orElse(false);
     }
 
-    static boolean hasColor() {
+    public static boolean hasColor() {
         return isTerminal()
                 && System.getenv().getOrDefault("NO_COLOR", "").isEmpty()
                 && !"dumb".equals(System.getenv("TERM"));
     }
 
-    Dialog dialog() {
+    public Dialog dialog() {
         return new Dialog(
                 out,
                 Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal),
-                what -> waiting(what)::close);
+                what -> showProgress(what)::close);
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.cli;
+package dev.quorate.deploy.cli.io;
 
 import dev.quorate.core.command.TypoMatcher;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /// A parsed command line: the command that it names, and that command's options and operands.
-final class Arguments {
+public final class Arguments {
     private final ParseResult parsed;
     private final boolean asksVersion;
 
@@ -31,80 +31,81 @@ final class Arguments {
         asksVersion = whole.isVersionHelpRequested();
         // With --help, picocli does not report unknown words.
         if (!last.unmatched().isEmpty()) {
-            throw unknown(last.commandSpec().commandLine(), last.unmatched().getFirst());
+            throw unknownWordError(
+                    last.commandSpec().commandLine(), last.unmatched().getFirst());
         }
     }
 
-    static Arguments parse(CommandLine parser, String... words) {
+    public static Arguments parse(CommandLine parser, String... words) {
         try {
             return new Arguments(parser.parseArgs(words));
         } catch (ParameterException e) {
-            throw explain(e);
+            throw toUsageError(e);
         }
     }
 
-    boolean asksVersion() {
+    public boolean asksVersion() {
         return asksVersion;
     }
 
     /// Returns the command whose help was asked for, if any.
-    Optional<CommandLine> helpTopic() {
+    public Optional<CommandLine> helpTopic() {
         return Optional.of(parsed.commandSpec().commandLine()).filter(_ -> parsed.isUsageHelpRequested());
     }
 
-    Usage usage() {
+    public Usage usage() {
         return (Usage) parsed.commandSpec().userObject();
     }
 
-    boolean has(Option<?> option) {
-        return parsed.hasMatchedOption(option.name());
+    public boolean has(Option<?> option) {
+        return parsed.hasMatchedOption(option.longName());
     }
 
     /// `--json=false` is given, but not on.
-    boolean isOn(Option<Boolean> flag) {
+    public boolean isOn(Option<Boolean> flag) {
         return get(flag).orElse(false);
     }
 
-    <T> Optional<T> get(Option<T> option) {
-        return Optional.ofNullable(parsed.<@Nullable Object>matchedOptionValue(option.name(), null))
+    public <T> Optional<T> get(Option<T> option) {
+        return Optional.ofNullable(parsed.<@Nullable Object>matchedOptionValue(option.longName(), null))
                 .map(option.type()::cast);
     }
 
-    Path config() {
+    public Path configFile() {
         return get(Option.CONFIG).orElse(Usage.CONFIG);
     }
 
-    boolean json() {
+    public boolean wantsJson() {
         return isOn(Option.JSON);
     }
 
-    List<String> all(Operand operand) {
+    public List<String> operandValues(Operand operand) {
         return parsed.commandSpec().positionalParameters().stream()
                 .filter(spec -> spec.paramLabel().equals(operand.label()))
                 .flatMap(spec -> spec.stringValues().stream())
                 .toList();
     }
 
-    Optional<String> get(Operand operand) {
-        return all(operand).stream().findFirst();
+    public Optional<String> get(Operand operand) {
+        return operandValues(operand).stream().findFirst();
     }
 
     /// For a required operand.
-    String word(Operand operand) {
-        return all(operand).getFirst();
+    public String requireOperand(Operand operand) {
+        return operandValues(operand).getFirst();
     }
 
-    WrongUsage wrong(String what) {
-        return wrong(parsed.commandSpec().commandLine(), what);
+    public UsageException usageError(String what) {
+        return usageError(parsed.commandSpec().commandLine(), what);
     }
 
     /// Expands `~/`, which a shell does not do in `--config=~/x`. Otherwise we would create a folder named `~`.
-    static Path path(String typed) {
+    public static Path parsePath(String typed) {
         return Path.of(typed.startsWith("~/") ? System.getProperty("user.home") + typed.substring(1) : typed);
     }
 
     /// An unknown option is shown without its value, which may be a password.
-    static WrongUsage unknown(CommandLine command, String typed) {
+    public static UsageException unknownWordError(CommandLine command, String typed) {
         var isOption = typed.startsWith("-");
         var word = isOption ? typed.split("=", 2)[0] : typed;
         var known = Stream.concat(
@@ -117,31 +118,32 @@ final class Arguments {
         var guess = TypoMatcher.findNearest(word, known)
                 .filter(meant -> !meant.equals(word))
                 .map(meant -> " Did you mean `" + meant + "`?");
-        return wrong(command, what + " `" + word + "`." + guess.orElse(""));
+        return usageError(command, what + " `" + word + "`." + guess.orElse(""));
     }
 
-    private static WrongUsage wrong(CommandLine command, String what) {
-        return new WrongUsage(command.getCommandSpec().qualifiedName(" "), what);
+    private static UsageException usageError(CommandLine command, String what) {
+        return new UsageException(command.getCommandSpec().qualifiedName(" "), what);
     }
 
     /// Chooses the message by the kind of mistake, never by picocli's text.
-    private static WrongUsage explain(ParameterException mistake) {
+    private static UsageException toUsageError(ParameterException mistake) {
         var command = mistake.getCommandLine();
         return switch (mistake) {
             case UnmatchedArgumentException stray ->
-                unknown(command, stray.getUnmatched().getFirst());
+                unknownWordError(command, stray.getUnmatched().getFirst());
             case MissingParameterException missing ->
-                wrong(
+                usageError(
                         command,
                         missing.getMissing().stream()
-                                .map(one -> name(one) + (one.isOption() ? " needs a value." : " is missing."))
+                                .map(one -> displayName(one) + (one.isOption() ? " needs a value." : " is missing."))
                                 .collect(Collectors.joining(" ")));
-            case OverwrittenOptionException twice -> wrong(command, name(twice.getOverwritten()) + " is given twice.");
-            default -> wrong(command, expectation(mistake.getArgSpec()));
+            case OverwrittenOptionException twice ->
+                usageError(command, displayName(twice.getOverwritten()) + " is given twice.");
+            default -> usageError(command, describeExpected(mistake.getArgSpec()));
         };
     }
 
-    private static String expectation(@Nullable ArgSpec argument) {
+    private static String describeExpected(@Nullable ArgSpec argument) {
         if (argument == null) {
             return "The arguments are not valid.";
         }
@@ -149,12 +151,13 @@ final class Arguments {
         if (type.isEnum()) {
             var choices = Stream.of(type.getEnumConstants())
                     .map(choice -> choice.toString().toLowerCase(Locale.ROOT));
-            return name(argument) + " must be one of: " + choices.collect(Collectors.joining(", ")) + ".";
+            return displayName(argument) + " must be one of: " + choices.collect(Collectors.joining(", ")) + ".";
         }
-        return name(argument) + (type == Integer.class ? " must be a whole number." : " does not take this value.");
+        return displayName(argument)
+                + (type == Integer.class ? " must be a whole number." : " does not take this value.");
     }
 
-    private static String name(ArgSpec argument) {
+    private static String displayName(ArgSpec argument) {
         return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
     }
 }

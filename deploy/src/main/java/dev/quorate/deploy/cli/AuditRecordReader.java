@@ -3,6 +3,8 @@ package dev.quorate.deploy.cli;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunId;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Operand;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.RunSelector;
 import dev.quorate.deploy.store.OpenStore;
@@ -12,24 +14,24 @@ import java.util.function.ToIntBiFunction;
 import java.util.function.ToIntFunction;
 
 /// Opens the configured store for the `record` commands. They work with or without a running bot.
-record RecordReader(Path config, Streams streams) {
+record AuditRecordReader(Path config, CommandOutput streams) {
     static final Operand RUN = Operand.required(
             "RUN", "The ID of a run or an incident, or the first characters of the short ID that the chat shows.");
 
     int withRun(
             String word, ToIntBiFunction<SqlJournal, RunId> ofRun, ToIntBiFunction<SqlJournal, IncidentId> ofIncident) {
-        return withJournal(journal -> switch (RunSelector.in(journal, word)) {
-            case RunSelector.None(var line) -> streams.failed(line);
+        return withAuditRecord(journal -> switch (RunSelector.in(journal, word)) {
+            case RunSelector.None(var line) -> streams.fail(line);
             case RunSelector.One(var run) -> ofRun.applyAsInt(journal, run);
             case RunSelector.OneIncident(var incident) -> ofIncident.applyAsInt(journal, incident);
         });
     }
 
-    int withJournal(ToIntFunction<SqlJournal> reader) {
+    int withAuditRecord(ToIntFunction<SqlJournal> reader) {
         try (var journal = OpenStore.forReading(ConfigurationFile.readStore(config))) {
             return reader.applyAsInt(journal);
         } catch (StoreException e) {
-            return streams.failed(String.valueOf(e.getMessage()));
+            return streams.fail(String.valueOf(e.getMessage()));
         }
     }
 }

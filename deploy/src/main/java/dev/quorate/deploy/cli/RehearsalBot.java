@@ -40,9 +40,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The bot of `quorate rehearse`: the real engine, watch, console and page, on a cluster in memory.
-final class RehearsalStage implements AutoCloseable {
+final class RehearsalBot implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RehearsalStage.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RehearsalBot.class);
     private static final ClusterName NAME = new ClusterName("rehearsal");
     private static final String ROOM = "console:ops";
     private static final String GROUP = "etcd-oncall";
@@ -60,12 +60,12 @@ final class RehearsalStage implements AutoCloseable {
     private final Optional<HttpListener> listener;
     private final Optional<Site> site;
 
-    RehearsalStage(Path socket, Store store, Clock clock) {
+    RehearsalBot(Path socket, Store store, Clock clock) {
         this.clock = clock;
         cluster = new RehearsalCluster(NAME, 3, clock);
         var inventory = cluster.inventory(List.of(ROOM));
         var people = new MemoryPeople(Stream.of("alice", "bob", "carol")
-                .collect(Collectors.toMap(RehearsalStage::account, name -> new Person(name, Set.of(GROUP)))));
+                .collect(Collectors.toMap(RehearsalBot::account, name -> new Person(name, Set.of(GROUP)))));
         engine = new Engine(
                 new EngineParts(
                         List.of(new ClusterPorts(inventory, cluster, cluster)),
@@ -89,7 +89,7 @@ final class RehearsalStage implements AutoCloseable {
     }
 
     /// Lets a member die before the eyes of the watch. The console opens once the room has been told.
-    void begin() throws CannotListen, InterruptedException {
+    void start() throws CannotListen, InterruptedException {
         site.map(Site::routes).ifPresent(routes::set);
         site.map(Site::entrance).ifPresent(engine::connect);
         engine.connect(List.of(console));
@@ -105,7 +105,7 @@ final class RehearsalStage implements AutoCloseable {
     }
 
     /// A new link that signs alice in. Empty if there is no page.
-    Optional<String> link() {
+    Optional<String> signInLink() {
         return site.map(page -> page.entrance().createLink(account("alice"), ROOM));
     }
 

@@ -1,9 +1,16 @@
-package dev.quorate.deploy.cli;
+package dev.quorate.deploy.cli.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.upgrade.TargetRelease;
+import dev.quorate.deploy.cli.ChatCommand;
+import dev.quorate.deploy.cli.CheckCommand;
+import dev.quorate.deploy.cli.CheckUpgradeCommand;
+import dev.quorate.deploy.cli.Cli;
+import dev.quorate.deploy.cli.CommandList;
+import dev.quorate.deploy.cli.DiagnoseCommand;
+import dev.quorate.deploy.cli.RecordListCommand;
 import dev.quorate.deploy.record.RunList;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.io.ByteArrayOutputStream;
@@ -26,11 +33,11 @@ final class ArgumentsTest {
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
-    private final Streams streams = new Streams(stream, stream);
+    private final CommandOutput commandOutput = new CommandOutput(stream, stream);
     private final Clock clock = new SystemClock();
 
     private Command parse(String line) {
-        return CommandList.parse(clock, streams, line.split(" ", -1));
+        return CommandList.parse(clock, commandOutput, line.split(" ", -1));
     }
 
     private String run(int exit, String line) {
@@ -55,7 +62,7 @@ final class ArgumentsTest {
         "record verify, --config --checkpoint"
     })
     void no_option_is_ever_dropped(String command, String options) {
-        assertThat(CommandList.commands()
+        assertThat(CommandList.allCommands()
                         .filter(spec -> spec.qualifiedName(" ").equals("quorate " + command))
                         .flatMap(spec -> spec.optionsMap().keySet().stream()))
                 .contains(options.split(" ", -1));
@@ -64,13 +71,13 @@ final class ArgumentsTest {
     @Test
     void every_command_has_an_example_that_is_understood() {
         var word = Pattern.compile("'[^']*'|\\S+");
-        assertThat(CommandList.commands().map(spec -> (Usage) spec.userObject()))
+        assertThat(CommandList.allCommands().map(spec -> (Usage) spec.userObject()))
                 .allSatisfy(usage -> assertThat(usage.examples()).isNotEmpty().allSatisfy(example -> {
                     var words = word.matcher(example.replaceFirst(" [|>] .*", ""))
                             .results()
                             .map(found -> found.group())
                             .toArray(String[]::new);
-                    assertThat(CommandList.parse(clock, streams, words)).isNotNull();
+                    assertThat(CommandList.parse(clock, commandOutput, words)).isNotNull();
                 }));
     }
 
@@ -85,7 +92,7 @@ final class ArgumentsTest {
     }
 
     private Command check(Optional<Path> config, List<Path> files, boolean json) {
-        return new CheckCommand(config, files, json, clock, streams);
+        return new CheckCommand(config, files, json, clock, commandOutput);
     }
 
     @Test
@@ -104,7 +111,7 @@ final class ArgumentsTest {
     void a_chat_takes_everything_at_once() {
         var options = ((ChatCommand)
                         parse("chat --socket s --room ops --as bob -c health --json --journal --no-wait --timeout 9"))
-                .options();
+                .clientOptions();
         assertThat(options.socket()).isEqualTo(Path.of("s"));
         assertThat(List.of(options.room(), options.as(), options.command()))
                 .containsExactly(Optional.of("ops"), Optional.of("bob"), Optional.of("health"));
@@ -114,9 +121,9 @@ final class ArgumentsTest {
 
     @Test
     void runs_are_filtered_by_time_cluster_and_number() {
-        assertThat(((RecordListCommand) parse("record list")).filter())
+        assertThat(((RecordListCommand) parse("record list")).parseFilter())
                 .isEqualTo(new RunList.Filter(Instant.EPOCH, Optional.empty(), Integer.MAX_VALUE));
-        assertThat(((RecordListCommand) parse("record list --since 2026-12-01 --cluster eu --limit 2")).filter())
+        assertThat(((RecordListCommand) parse("record list --since 2026-12-01 --cluster eu --limit 2")).parseFilter())
                 .isEqualTo(new RunList.Filter(Instant.parse("2026-12-01T00:00:00Z"), Optional.of("eu"), 2));
     }
 

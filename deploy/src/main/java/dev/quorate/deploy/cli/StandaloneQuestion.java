@@ -19,6 +19,9 @@ import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.ExitCode;
+import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
@@ -27,6 +30,7 @@ import dev.quorate.deploy.setup.Discovery;
 import dev.quorate.deploy.setup.Setup;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
+import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.wiring.NoHosts;
 import dev.quorate.deploy.wiring.RedactedEtcd;
 import dev.quorate.deploy.wiring.SystemResolver;
@@ -41,12 +45,13 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Answers a question of the chat without a bot, for the configuration's clusters or for any endpoint.
-record ShellQuestion(Question question, Optional<Target> member, LookOptions call, Clock clock, Streams streams) {
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+record StandaloneQuestion(
+        Question question, Optional<Target> member, ObservationOptions call, Clock clock, CommandOutput streams) {
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
 
-    /// `state` leaves out values that change in normal operation.
-    private record Told(ClusterPorts cluster, ClusterState seen, Report report) {
-        String state() {
+    /// `changeKey` leaves out values that change in normal operation.
+    private record ClusterAnswer(ClusterPorts cluster, ClusterState seen, Report report) {
+        String changeKey() {
             return report.findings().stream()
                             .map(finding ->
                                     finding.code().id() + finding.subject().word())
@@ -54,13 +59,13 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
                     + seen.fingerprint().hex();
         }
 
-        boolean healthy() {
+        boolean isHealthy() {
             return report.verdict() == Report.Verdict.HEALTHY;
         }
     }
 
     int run() throws InterruptedException, CannotSetUp {
-        JavaLogging.redirect();
+        JavaLoggingBridge.redirect();
         var endpoint = call.cluster().filter(word -> word.matches("localhost|.*[.:].*"));
         var unconfigured = call.config().isEmpty() && Setup.isFree(Usage.CONFIG);
         if (call.hints().namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
@@ -76,11 +81,11 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
             return run(ConfigurationFile.read(config));
         } catch (InvalidValue e) {
             if (ConfigurationFile.belongsToAnotherUser(config)) {
-                return streams.misused("quorate: Only root and the bot's user can use the keys in "
+                return streams.usageError("quorate: Only root and the bot's user can use the keys in "
                         + TextEscaper.escapeLine(config.toString()) + ". Ask the running bot instead:\n  "
-                        + Usage.again("chat -c " + question.phrase().head(), config));
+                        + Usage.commandLineFor("chat -c " + question.phrase().head(), config));
             }
-            return streams.misused(e.getMessage() + "\nWithout that file: `quorate "
+            return streams.usageError(e.getMessage() + "\nWithout that file: `quorate "
                     + question.phrase().head() + " --endpoints HOST`, or `quorate chat -c "
                     + question.phrase().head() + "`.");
         }
@@ -88,7 +93,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
 
     private int run(Discovery.Found found) throws InterruptedException {
         try (var etcd = new EtcdByGeneration(found.access(), clock)) {
-            return tell(List.of(new ConnectedCluster(
+            return answerForClusters(List.of(new ConnectedCluster(
                     new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
                     new RedactedEtcd(new StallAwareEtcdPort(etcd, clock), new Redactor()),
                     new NoHosts(clock))));
@@ -100,80 +105,82 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
             var wanted = connections.named(call.cluster(), call.config().orElse(Usage.CONFIG));
             // Warms up: a process's first look waits for class loading, which must not be mistaken for a silent
             // member.
-            try (var _ = streams.waiting("looking")) {
-                new ClusterLook(clock, BETWEEN_LOOKS).at(wanted.getFirst());
+            try (var _ = streams.showProgress("looking")) {
+                new ClusterLook(clock, WATCH_INTERVAL).at(wanted.getFirst());
             }
-            return tell(wanted);
+            return answerForClusters(wanted);
         }
     }
 
-    private int tell(List<ConnectedCluster> connectedClusters) throws InterruptedException {
+    private int answerForClusters(List<ConnectedCluster> connectedClusters) throws InterruptedException {
         var observer = new Observer(clock);
         var clusters = connectedClusters.stream()
                 .map(connected -> connected.toPorts(new SystemResolver()))
                 .toList();
         var shown = new HashMap<String, String>();
         while (true) {
-            var all = look(observer, clusters);
-            for (var told : all) {
-                if (!told.state().equals(shown.put(told.seen().name().value(), told.state()))) {
-                    print(told);
+            var all = observeAndAnswer(observer, clusters);
+            for (var answer : all) {
+                if (!answer.changeKey().equals(shown.put(answer.seen().name().value(), answer.changeKey()))) {
+                    print(answer);
                 }
             }
-            all = followedUp(observer, all);
+            all = answerFollowUps(observer, all);
             if (!call.watch() || streams.out().checkError()) {
-                return all.stream().allMatch(Told::healthy) ? Exit.GOOD : Exit.BAD;
+                return all.stream().allMatch(ClusterAnswer::isHealthy) ? ExitCode.GOOD : ExitCode.BAD;
             }
-            clock.pause(BETWEEN_LOOKS);
+            clock.pause(WATCH_INTERVAL);
         }
     }
 
-    private List<Told> look(Observer observer, List<ClusterPorts> clusters) throws InterruptedException {
-        try (var _ = streams.waiting("looking")) {
+    private List<ClusterAnswer> observeAndAnswer(Observer observer, List<ClusterPorts> clusters)
+            throws InterruptedException {
+        try (var _ = streams.showProgress("looking")) {
             return BatchRunner.map(clusters, cluster -> {
                 var seen = observer.observe(
                         cluster, new Purpose.Answer(List.of(), UnaryOperator.identity()), question.details());
-                return new Told(
+                return new ClusterAnswer(
                         cluster,
                         seen,
                         question.answer(
                                 new TargetResolver(cluster.names(), seen).resolveForQuestion(member),
                                 seen,
-                                planner(cluster)));
+                                plannerFor(cluster)));
             });
         }
     }
 
     /// Takes the second sample only where the answer has announced it, so that a known cause ends the command at once.
-    private List<Told> followedUp(Observer observer, List<Told> all) throws InterruptedException {
+    private List<ClusterAnswer> answerFollowUps(Observer observer, List<ClusterAnswer> all)
+            throws InterruptedException {
         if (call.watch()) {
             return all;
         }
-        var later = BatchRunner.map(all, told -> {
-            if (!told.report().moreFollows()) {
-                return told;
+        var later = BatchRunner.map(all, answer -> {
+            if (!answer.report().moreFollows()) {
+                return answer;
             }
-            var seen = observer.observe(told.cluster(), new Purpose.SecondSample(told.seen()));
-            return new Told(
-                    told.cluster(),
+            var seen = observer.observe(answer.cluster(), new Purpose.SecondSample(answer.seen()));
+            return new ClusterAnswer(
+                    answer.cluster(),
                     seen,
                     question.followUp(
-                                    new TargetResolver(told.cluster().names(), seen).resolveForQuestion(member),
-                                    told.seen(),
+                                    new TargetResolver(answer.cluster().names(), seen).resolveForQuestion(member),
+                                    answer.seen(),
                                     seen,
-                                    planner(told.cluster()))
+                                    plannerFor(answer.cluster()))
                             .orElseThrow());
         });
-        later.stream().filter(told -> !all.contains(told)).forEach(this::print);
+        later.stream().filter(answer -> !all.contains(answer)).forEach(this::print);
         return later;
     }
 
-    private Planner planner(ClusterPorts cluster) {
+    private Planner plannerFor(ClusterPorts cluster) {
         var planner = new PlanFactory(Runbooks.all()).forAnswer(cluster, clock, question);
         return call.watch() ? planner.withoutReading() : planner;
     }
 
-    private void print(Told told) {
+    private void print(ClusterAnswer answer) {
         var now = clock.now();
         streams.print(
                 call.json(),
@@ -182,13 +189,13 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
                                 .objectNode()
                                 .put("at", now.toString())
                                 .put("kind", "health")
-                                .put("cluster", told.seen().name().value())
-                                .put("healthy", told.healthy())
-                                .put("text", told.report().text()),
-                        told.report())),
+                                .put("cluster", answer.seen().name().value())
+                                .put("healthy", answer.isHealthy())
+                                .put("text", answer.report().text()),
+                        answer.report())),
                 ((call.watch() ? now.truncatedTo(ChronoUnit.SECONDS) + " " : "")
-                                + told.report().text()
-                                + told.report()
+                                + answer.report().text()
+                                + answer.report()
                                         .file()
                                         .filter(_ -> !call.watch())
                                         .map(_ -> "\nFor all that I saw, add --json and read the field `file`.")

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.cli;
+package dev.quorate.deploy.cli.io;
 
 import dev.quorate.deploy.setup.Setup;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 ///
 /// - `description`: its first line also stands in the list of commands
 /// - `examples`: without the leading `quorate`
-record Usage(
+public record Usage(
         String name,
         String description,
         Command.Factory factory,
@@ -21,54 +21,54 @@ record Usage(
         List<String> examples,
         List<Usage> subcommands) {
     /// Where a package installs the configuration.
-    static final Path CONFIG = Path.of("/etc/quorate/quorate.yaml");
+    public static final Path CONFIG = Path.of("/etc/quorate/quorate.yaml");
 
     private static final int WIDTH = 110;
     private static final int MOST_EXAMPLES = 6;
 
-    Usage {
+    public Usage {
         options = List.copyOf(options);
         operands = List.copyOf(operands);
         examples = List.copyOf(examples);
         subcommands = List.copyOf(subcommands);
     }
 
-    static Usage of(String name, String description, Command.Factory factory) {
+    public static Usage of(String name, String description, Command.Factory factory) {
         return new Usage(name, description, factory, List.of(), List.of(), List.of(), List.of());
     }
 
     /// A command that only holds others, as `record` does. It shows the first example of each.
-    static Usage group(String name, String description, Usage... subcommands) {
+    public static Usage group(String name, String description, Usage... subcommands) {
         var names = Stream.of(subcommands).map(Usage::name).toList();
         var examples = Stream.of(subcommands)
                 .flatMap(usage -> usage.examples.stream().limit(1))
                 .limit(MOST_EXAMPLES)
                 .toList();
         Command.Factory incomplete = (given, _, _) -> {
-            throw given.wrong("Name a command: " + String.join(", ", names) + ".");
+            throw given.usageError("Name a command: " + String.join(", ", names) + ".");
         };
         return new Usage(name, description, incomplete, List.of(), List.of(), examples, List.of(subcommands));
     }
 
-    Usage with(Option<?>... more) {
-        return with(List.of(more));
+    public Usage withOptions(Option<?>... more) {
+        return withOptions(List.of(more));
     }
 
-    Usage with(List<Option<?>> more) {
+    public Usage withOptions(List<Option<?>> more) {
         var all = Stream.concat(options.stream(), more.stream()).toList();
         return new Usage(name, description, factory, all, operands, examples, subcommands);
     }
 
-    Usage taking(Operand... words) {
+    public Usage withOperands(Operand... words) {
         return new Usage(name, description, factory, options, List.of(words), examples, subcommands);
     }
 
-    Usage asIn(String... lines) {
+    public Usage withExamples(String... lines) {
         return new Usage(name, description, factory, options, operands, List.of(lines), subcommands);
     }
 
     /// Each call makes a new one, because picocli keeps the parsed values in it.
-    CommandSpec spec() {
+    public CommandSpec toSpec() {
         var spec = CommandSpec.wrapWithoutInspection(this).name(name);
         spec.usageMessage()
                 .width(WIDTH)
@@ -79,16 +79,16 @@ record Usage(
                 .usageHelp(true)
                 .description("Print this help.")
                 .build());
-        options.forEach(option -> spec.addOption(option.spec()));
+        options.forEach(option -> spec.addOption(option.toSpec()));
         for (var index = 0; index < operands.size(); index++) {
-            spec.addPositional(operands.get(index).spec(index));
+            spec.addPositional(operands.get(index).toSpec(index));
         }
-        subcommands.forEach(usage -> spec.addSubcommand(usage.name, usage.spec()));
+        subcommands.forEach(usage -> spec.addSubcommand(usage.name, usage.toSpec()));
         return spec;
     }
 
     /// What somebody types to run this command on the same configuration, as the same user.
-    static String again(String command, Path config) {
+    public static String commandLineFor(String command, Path config) {
         var name = config.toString();
         var word = name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
         return (System.getenv("SUDO_USER") != null && Setup.isRoot() ? "sudo " : "") + "quorate " + command

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.cli;
+package dev.quorate.deploy.wiring;
 
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -9,14 +9,14 @@ import org.slf4j.LoggerFactory;
 
 /// Forwards warnings from java.util.logging to our own log. gRPC and the JDK use it, and by default it prints two
 /// lines per event.
-final class JavaLogging extends Handler {
-    private JavaLogging() {}
+public final class JavaLoggingBridge extends Handler {
+    private JavaLoggingBridge() {}
 
-    static void redirect() {
+    public static void redirect() {
         LogManager.getLogManager().reset();
         var root = Logger.getLogger("");
         root.setLevel(Level.WARNING);
-        root.addHandler(new JavaLogging());
+        root.addHandler(new JavaLoggingBridge());
     }
 
     @Override
