@@ -1,6 +1,6 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.deploy.config.Chats.Console;
+import dev.quorate.deploy.config.ChatSettings.Console;
 import dev.quorate.deploy.config.Configuration;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;

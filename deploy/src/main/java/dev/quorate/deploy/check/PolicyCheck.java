@@ -35,7 +35,7 @@ final class PolicyCheck {
     }
 
     private static CheckLine checkRule(Configuration configuration, String name, Rule rule) {
-        var allowed = configuration.people().countIn(rule.from());
+        var allowed = configuration.people().countInGroups(rule.from());
         var what = "policy " + name + ": needs " + Amounts.count(rule.approvals(), "approval") + " from "
                 + listGroups(rule) + ", which has " + Amounts.count(allowed, "person", "people");
         if (allowed < rule.approvals()) {

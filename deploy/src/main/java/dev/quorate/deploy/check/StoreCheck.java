@@ -2,7 +2,7 @@ package dev.quorate.deploy.check;
 
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.journal.SqlJournal;
 import dev.quorate.journal.SqliteJournal;
@@ -18,19 +18,19 @@ final class StoreCheck {
 
     private StoreCheck() {}
 
-    static List<CheckLine> run(Store store) {
+    static List<CheckLine> run(StoreSettings store) {
         return switch (store) {
-            case Store.Sqlite(var file) -> checkSqlite(file, nearestExisting(store.folder()));
-            case Store.Postgresql postgresql -> checkPostgresql(postgresql);
+            case StoreSettings.Sqlite(var file) -> checkSqlite(file, nearestExisting(store.folder()));
+            case StoreSettings.Postgresql postgresql -> checkPostgresql(postgresql);
         };
     }
 
     /// The disk for snapshots, also before the bot has made its folder.
-    static Disk snapshotDisk(Store store) {
+    static Disk snapshotDisk(StoreSettings store) {
         return new StateDisk(nearestExisting(store.folder()));
     }
 
-    private static List<CheckLine> checkPostgresql(Store.Postgresql store) {
+    private static List<CheckLine> checkPostgresql(StoreSettings.Postgresql store) {
         var lines = new ArrayList<CheckLine>();
         try (var audit = OpenStore.forReading(store)) {
             lines.add(describeRuns("store " + store.address(), audit));

@@ -195,7 +195,10 @@ final class ServerProcess {
                         .console()
                         .map(console -> ", console at " + console.socket())
                         .orElse("")
-                + configuration.http().map(http -> ", HTTP at " + http.words()).orElse("")
+                + configuration
+                        .http()
+                        .map(http -> ", HTTP at " + http.formatAddress())
+                        .orElse("")
                 + configuration.chats().services().stream()
                         .map(service -> ", " + service.describe())
                         .collect(Collectors.joining());

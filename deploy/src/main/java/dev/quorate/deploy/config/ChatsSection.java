@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.chats.ChatKind;
-import dev.quorate.deploy.config.Chats.Console;
+import dev.quorate.deploy.config.ChatSettings.Console;
 import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.YamlField;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ final class ChatsSection {
 
     private ChatsSection() {}
 
-    static Chats read(YamlField field) {
+    static ChatSettings read(YamlField field) {
         var section = field.section(keys());
         if (section.values().isEmpty()) {
             throw section.lacks("no chat is configured; write console: {socket: /run/quorate/chat.sock}");
@@ -24,9 +24,9 @@ final class ChatsSection {
         var services = ChatKind.all().stream()
                 .map(kind -> mistakes.read(() -> section.find(kind.name()).map(kind.reader())))
                 .toList();
-        var console = mistakes.read(() -> section.find("console").map(ChatsSection::console));
+        var console = mistakes.read(() -> section.find("console").map(ChatsSection::parseConsole));
         mistakes.refuse();
-        return new Chats(
+        return new ChatSettings(
                 services.stream().flatMap(service -> service.get().stream()).toList(), console.get());
     }
 
@@ -36,10 +36,10 @@ final class ChatsSection {
     }
 
     static Console readConsole(YamlField field) {
-        return console(field.section(keys()).need("console", "{socket: /run/quorate/chat.sock}"));
+        return parseConsole(field.section(keys()).need("console", "{socket: /run/quorate/chat.sock}"));
     }
 
-    private static Console console(YamlField field) {
+    private static Console parseConsole(YamlField field) {
         var section = field.section(List.of("socket", "allow-as"));
         var allowAs = section.read("allow-as", YamlField::flag, false);
         var example = "/run/quorate/chat.sock";

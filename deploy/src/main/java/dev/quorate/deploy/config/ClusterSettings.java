@@ -18,14 +18,18 @@ import java.util.stream.Stream;
 public record ClusterSettings(
         Inventory inventory,
         Optional<Tls> tls,
-        Optional<Login> auth,
+        Optional<EtcdLogin> auth,
         Optional<Ssh> ssh,
         Map<Address, Ssh> hosts,
         Optional<SnapshotSettings> snapshots) {
 
     /// Without scheduled snapshots.
     public ClusterSettings(
-            Inventory inventory, Optional<Tls> tls, Optional<Login> auth, Optional<Ssh> ssh, Map<Address, Ssh> hosts) {
+            Inventory inventory,
+            Optional<Tls> tls,
+            Optional<EtcdLogin> auth,
+            Optional<Ssh> ssh,
+            Map<Address, Ssh> hosts) {
         this(inventory, tls, auth, ssh, hosts, Optional.empty());
     }
 
@@ -34,38 +38,38 @@ public record ClusterSettings(
     }
 
     /// `client` is our own certificate, if etcd requires one.
-    public record Tls(Path ca, Optional<Identity> client) {}
+    public record Tls(Path ca, Optional<ClientCertificate> client) {}
 
-    public record Identity(Path cert, SecretFile key) {}
+    public record ClientCertificate(Path cert, SecretFile key) {}
 
-    public record Login(String username, SecretFile password) {}
+    public record EtcdLogin(String username, SecretFile password) {}
 
     /// - `address`: where sshd listens, if not at the host's own address
     /// - `jumps`: the jump hosts, from the bot outward
     /// - `tunnel`: present if etcd's API goes through SSH too
     public record Ssh(
             String user,
-            Keys keys,
+            SshKeys keys,
             Path knownHosts,
             int port,
             Optional<Address> address,
-            List<Jump> jumps,
+            List<JumpHost> jumps,
             Optional<SshTunnel.End> tunnel) {
         public Ssh {
             jumps = List.copyOf(jumps);
         }
     }
 
-    public record Jump(Address address, int port, String user, Keys keys, Path knownHosts) {}
+    public record JumpHost(Address address, int port, String user, SshKeys keys, Path knownHosts) {}
 
     /// Has a key, an agent's socket, or both.
-    public record Keys(Optional<SecretFile> key, Optional<SecretFile> passphrase, Optional<Path> agent) {}
+    public record SshKeys(Optional<SecretFile> key, Optional<SecretFile> passphrase, Optional<Path> agent) {}
 
     /// The keys of all logins, on hosts and on jump hosts.
-    public List<Keys> sshKeys() {
+    public List<SshKeys> sshKeys() {
         return Stream.concat(ssh.stream(), hosts.values().stream())
                 .flatMap(login -> Stream.concat(
-                        Stream.of(login.keys()), login.jumps().stream().map(Jump::keys)))
+                        Stream.of(login.keys()), login.jumps().stream().map(JumpHost::keys)))
                 .distinct()
                 .toList();
     }

@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.deploy.config.ClusterSettings.Identity;
-import dev.quorate.deploy.config.ClusterSettings.Login;
+import dev.quorate.deploy.config.ClusterSettings.ClientCertificate;
+import dev.quorate.deploy.config.ClusterSettings.EtcdLogin;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.config.ClusterSettings.Tls;
 import dev.quorate.deploy.yaml.Mistakes;
@@ -53,14 +53,14 @@ final class ClustersSection {
 
     private static final int LONGEST_COMMAND = 500;
 
-    private final Supplier<Chats> chats;
+    private final Supplier<ChatSettings> chats;
     private final Map<Url, String> takenBy = new HashMap<>();
 
-    private ClustersSection(Supplier<Chats> chats) {
+    private ClustersSection(Supplier<ChatSettings> chats) {
         this.chats = chats;
     }
 
-    static List<ClusterSettings> read(YamlField field, Supplier<Chats> chats) {
+    static List<ClusterSettings> read(YamlField field, Supplier<ChatSettings> chats) {
         var section = field.section("one key for each cluster");
         if (section.values().isEmpty()) {
             throw field.wrong(
@@ -68,7 +68,8 @@ final class ClustersSection {
         }
         var reading = new ClustersSection(chats);
         var clusters = new ArrayList<ClusterSettings>();
-        Mistakes.each(section.values().entrySet(), one -> clusters.add(reading.cluster(one.getKey(), one.getValue())));
+        Mistakes.each(
+                section.values().entrySet(), one -> clusters.add(reading.readCluster(one.getKey(), one.getValue())));
         var hosts = clusters.stream()
                 .mapToInt(cluster -> cluster.inventory().hosts().size())
                 .sum();
@@ -83,31 +84,32 @@ final class ClustersSection {
         return clusters;
     }
 
-    static boolean isName(String name) {
+    static boolean isValidName(String name) {
         return Address.isValid(name) && !name.contains(":");
     }
 
-    private ClusterSettings cluster(String name, YamlField field) {
-        if (!isName(name)) {
+    private ClusterSettings readCluster(String name, YamlField field) {
+        if (!isValidName(name)) {
             throw field.wrong("not a valid cluster name; use only letters, digits, dots, dashes and underscores");
         }
         var section = field.section(KEYS);
         var mistakes = new Mistakes();
-        var endpoints = mistakes.read(() -> endpoints(name, section.need("endpoints", ENDPOINTS)));
-        var tls = mistakes.read(() -> tls(section, endpoints.get()));
-        var auth = mistakes.read(() -> section.find("auth").map(ClustersSection::login));
+        var endpoints = mistakes.read(() -> readEndpoints(name, section.need("endpoints", ENDPOINTS)));
+        var tls = mistakes.read(() -> readTls(section, endpoints.get()));
+        var auth = mistakes.read(() -> section.find("auth").map(ClustersSection::readLogin));
         var ssh = mistakes.read(() -> section.find("ssh")
                 .or(() -> section.find("hosts").map(_ -> section.need("ssh", SSH)))
                 .map(SshSection::read));
         var hosts = mistakes.read(() ->
-                ssh.get().map(login -> hosts(section.find("hosts"), login)).orElse(Map.of()));
-        var rooms = mistakes.read(() -> new RoomNames(chats).read(section.need("rooms", "[\"console:ops\"]")));
-        var id = mistakes.read(() -> section.find("cluster-id").map(ClustersSection::id));
+                ssh.get().map(login -> readHosts(section.find("hosts"), login)).orElse(Map.of()));
+        var rooms = mistakes.read(() -> new RoomsReader(chats).read(section.need("rooms", "[\"console:ops\"]")));
+        var id = mistakes.read(() -> section.find("cluster-id").map(ClustersSection::readClusterId));
         var manager = mistakes.read(() -> section.find("managed-by")
-                .map(ClustersSection::manager)
-                .orElseGet(() -> tls.get().filter(_ -> ssh.get().isEmpty()).flatMap(ClustersSection::signer)));
+                .map(ClustersSection::readManager)
+                .orElseGet(
+                        () -> tls.get().filter(_ -> ssh.get().isEmpty()).flatMap(ClustersSection::guessManagerFromCa)));
         var snapshots = mistakes.read(() -> section.find("snapshots").map(SnapshotsSection::read));
-        var renewal = mistakes.read(() -> section.find("renew-command").map(ClustersSection::renewalCommand));
+        var renewal = mistakes.read(() -> section.find("renew-command").map(ClustersSection::readRenewCommand));
         mistakes.refuse();
         var inventory = new Inventory(
                 new ClusterName(name),
@@ -120,7 +122,7 @@ final class ClustersSection {
         return new ClusterSettings(inventory, tls.get(), auth.get(), ssh.get(), hosts.get(), snapshots.get());
     }
 
-    private List<Url> endpoints(String cluster, YamlField field) {
+    private List<Url> readEndpoints(String cluster, YamlField field) {
         var endpoints = new ArrayList<Url>();
         Mistakes.each(field.items(ENDPOINTS), item -> {
             var url = Url.parse(item.text(ENDPOINTS))
@@ -139,7 +141,7 @@ final class ClustersSection {
     }
 
     /// The card shows all of it, so that the approver knows what runs as root.
-    private static String renewalCommand(YamlField field) {
+    private static String readRenewCommand(YamlField field) {
         var command = field.text("/usr/local/sbin/renew-etcd-certificates").strip();
         if (command.isEmpty() || command.length() > LONGEST_COMMAND || !command.matches("[^\\p{C}`]*")) {
             throw field.wrong("write one line of at most " + LONGEST_COMMAND
@@ -148,7 +150,7 @@ final class ClustersSection {
         return command;
     }
 
-    private static Optional<Distribution> manager(YamlField field) {
+    private static Optional<Distribution> readManager(YamlField field) {
         var word = field.text("talos");
         return word.equalsIgnoreCase("nobody")
                 ? Optional.empty()
@@ -158,7 +160,7 @@ final class ClustersSection {
     }
 
     /// Without an SSH login, only the CA reveals the distribution. An unreadable CA file is reported when it is used.
-    private static Optional<Distribution> signer(Tls tls) {
+    private static Optional<Distribution> guessManagerFromCa(Tls tls) {
         try {
             return CertificateChain.parse(Files.readString(tls.ca(), StandardCharsets.ISO_8859_1))
                     .flatMap(ca -> Distribution.signing(ca.subject()));
@@ -167,12 +169,12 @@ final class ClustersSection {
         }
     }
 
-    private static ClusterId id(YamlField field) {
+    private static ClusterId readClusterId(YamlField field) {
         return ClusterId.parse(field.text("f317d51bc56a836a"))
                 .orElseThrow(() -> field.wrong("not a cluster id; write the hex digits that `members` shows"));
     }
 
-    private static Optional<Tls> tls(Section section, List<Url> endpoints) {
+    private static Optional<Tls> readTls(Section section, List<Url> endpoints) {
         var secure = endpoints.getFirst().scheme().equals("https");
         var field = section.find("tls");
         if (!secure) {
@@ -184,33 +186,33 @@ final class ClustersSection {
         var example = "{ca: ca.pem, cert: bot.pem, key: bot.key}";
         var tls = section.need("tls", example).section(List.of("ca", "cert", "key"));
         var ca = SecretFile.plain(tls.need("ca", "ca.pem"), "ca.pem");
-        return Optional.of(new Tls(ca, identity(tls)));
+        return Optional.of(new Tls(ca, readClientCertificate(tls)));
     }
 
-    private static Optional<Identity> identity(Section tls) {
+    private static Optional<ClientCertificate> readClientCertificate(Section tls) {
         if (tls.find("cert").isEmpty() && tls.find("key").isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Identity(
+        return Optional.of(new ClientCertificate(
                 SecretFile.plain(tls.need("cert", "bot.pem"), "bot.pem"),
                 SecretFile.at(tls.need("key", "bot.key"), "bot.key")));
     }
 
-    private static Login login(YamlField field) {
+    private static EtcdLogin readLogin(YamlField field) {
         var section = field.section(List.of("username", "password-file"));
-        return new Login(
+        return new EtcdLogin(
                 section.need("username", "root").text("root"),
                 SecretFile.at(section.need("password-file", "etcd-password"), "etcd-password"));
     }
 
-    private static Map<Address, Ssh> hosts(Optional<YamlField> field, Ssh standard) {
+    private static Map<Address, Ssh> readHosts(Optional<YamlField> field, Ssh standard) {
         var hosts = new HashMap<Address, Ssh>();
         field.map(at -> at.section("one key for each host, such as \"10.0.1.4\": {}"))
                 .ifPresent(section -> Mistakes.each(section.values().entrySet(), one -> {
                     if (!Address.isValid(one.getKey())) {
                         throw one.getValue().wrong("not a host address; write an IP address or a DNS name");
                     }
-                    hosts.put(new Address(one.getKey()), SshSection.changed(standard, one.getValue()));
+                    hosts.put(new Address(one.getKey()), SshSection.applyOverrides(standard, one.getValue()));
                 }));
         return hosts;
     }

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 
 /// The contents of the configuration file, validated as far as reading alone allows.
 public record Configuration(
-        Store store,
+        StoreSettings store,
         List<ClusterSettings> clusters,
         ConfiguredPeople people,
         ApprovalPolicy policy,
-        Chats chats,
-        Witnesses witnesses,
+        ChatSettings chats,
+        WitnessSettings witnesses,
         Optional<HttpSettings> http,
         WatchSettings watch,
         PagingSettings paging) {

@@ -43,17 +43,18 @@ public final class ConfigurationFile {
     private ConfigurationFile() {}
 
     public static Configuration read(Path file) {
-        return part(file, ConfigurationFile::configuration);
+        return readPart(file, ConfigurationFile::readAll);
     }
 
     /// Reads only the store, so that commands that read the audit record work even if other sections are unfinished.
-    public static Store readStore(Path file) {
-        return part(file, root -> StoreSection.read(root.section(KEYS)));
+    public static StoreSettings readStore(Path file) {
+        return readPart(file, root -> StoreSection.read(root.section(KEYS)));
     }
 
     /// Reads only the console's settings, for people who may talk to the bot but must not see its secrets.
-    public static Chats.Console readConsole(Path file) {
-        return part(file, root -> ChatsSection.readConsole(root.section(KEYS).need("chats", CHATS)));
+    public static ChatSettings.Console readConsole(Path file) {
+        return readPart(
+                file, root -> ChatsSection.readConsole(root.section(KEYS).need("chats", CHATS)));
     }
 
     /// True if the bot's own folder is closed to this user. Its secrets are then closed too, which is no mistake.
@@ -66,30 +67,30 @@ public final class ConfigurationFile {
         }
     }
 
-    private static <T> T part(Path file, Function<YamlField, T> reader) {
+    private static <T> T readPart(Path file, Function<YamlField, T> reader) {
         try {
             var mistakes = new Mistakes();
-            var value = mistakes.read(() -> reader.apply(YamlField.root(file, text(file), mistakes)));
+            var value = mistakes.read(() -> reader.apply(YamlField.root(file, readText(file), mistakes)));
             mistakes.refuse();
             return value.get();
         } catch (InvalidValue complaint) {
             var said = new HashSet<String>();
             throw new InvalidValue(complaint.lines().stream()
                     .filter(line -> said.add(Defaults.withoutHeir(line)))
-                    .sorted(Comparator.comparingInt(ConfigurationFile::lineOf))
+                    .sorted(Comparator.comparingInt(ConfigurationFile::lineNumberOf))
                     .limit(MOST_MISTAKES)
                     .map(TextEscaper::escapeLine)
                     .toList());
         }
     }
 
-    private static Configuration configuration(YamlField root) {
+    private static Configuration readAll(YamlField root) {
         var top = root.section(KEYS);
         var mistakes = new Mistakes();
         var store = mistakes.read(() -> StoreSection.read(top));
         var people = mistakes.read(
                 () -> PeopleSection.read(top.need("people", "{alice: {unix: alice, groups: [etcd-oncall]}}")));
-        var merged = mistakes.read(() -> DefaultsSection.clusters(top));
+        var merged = mistakes.read(() -> DefaultsSection.mergeIntoClusters(top));
         var policy = mistakes.read(() -> new PolicySection(root, people).read(top.find("policy"), merged));
         var chats = mistakes.read(() -> ChatsSection.read(top.need("chats", CHATS)));
         var clusters = mistakes.read(() -> ClustersSection.read(merged.get(), chats));
@@ -103,11 +104,12 @@ public final class ConfigurationFile {
                 top.find("http").isPresent()));
         var paging = mistakes.read(() -> PagingSection.read(top));
         mistakes.refuse();
-        var allowAs = chats.get().console().filter(Chats.Console::allowAs).isPresent();
+        var allowAs =
+                chats.get().console().filter(ChatSettings.Console::allowAs).isPresent();
         return new Configuration(
                 store.get(),
                 clusters.get(),
-                people.get().allowingAs(allowAs),
+                people.get().withAllowAs(allowAs),
                 policy.get(),
                 chats.get(),
                 witnesses.get(),
@@ -116,7 +118,7 @@ public final class ConfigurationFile {
                 paging.get());
     }
 
-    private static String text(Path file) {
+    private static String readText(Path file) {
         if (Files.notExists(file)) {
             throw new InvalidValue(
                     file + ": there is no such file; name one with --config FILE, or run `quorate init`");
@@ -128,15 +130,15 @@ public final class ConfigurationFile {
         if (!Files.isRegularFile(file)) {
             throw new InvalidValue(file + ": is not a file; name one with --config FILE");
         }
-        WritePermissions.refuse(file);
+        WritePermissionCheck.check(file);
         try (var in = Files.newInputStream(file)) {
-            return decoded(file, in.readNBytes(LARGEST + 1));
+            return decodeUtf8(file, in.readNBytes(LARGEST + 1));
         } catch (IOException e) {
             throw new InvalidValue(file + ": cannot be read; check the disk and the file's owner");
         }
     }
 
-    private static String decoded(Path file, byte[] bytes) {
+    private static String decodeUtf8(Path file, byte[] bytes) {
         if (bytes.length > LARGEST) {
             throw new InvalidValue(file + ": is larger than 256 KiB; name the configuration of Quorate");
         }
@@ -150,7 +152,7 @@ public final class ConfigurationFile {
         }
     }
 
-    private static int lineOf(String mistake) {
+    private static int lineNumberOf(String mistake) {
         return Pattern.compile(":(\\d{1,7}):")
                 .matcher(mistake)
                 .results()

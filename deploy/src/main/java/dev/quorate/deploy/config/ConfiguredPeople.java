@@ -26,7 +26,7 @@ public final class ConfiguredPeople implements People {
     }
 
     /// Returns the same people with `allow-as` set to `now`.
-    ConfiguredPeople allowingAs(boolean now) {
+    ConfiguredPeople withAllowAs(boolean now) {
         return new ConfiguredPeople(byName, byAccount, now);
     }
 
@@ -36,7 +36,7 @@ public final class ConfiguredPeople implements People {
         if (account.by().isEmpty()) {
             return Optional.ofNullable(byAccount.get(account.withoutLogin()))
                     .filter(person ->
-                            account.login().flatMap(this::owner).stream().allMatch(person::equals));
+                            account.login().flatMap(this::findOwner).stream().allMatch(person::equals));
         }
         return allowAs
                 ? Optional.ofNullable(byAccount.get(new Account(account.chat(), account.id())))
@@ -45,7 +45,7 @@ public final class ConfiguredPeople implements People {
     }
 
     /// A login that is not listed still counts against somebody of that name, who may have only a chat account here.
-    private Optional<Person> owner(String login) {
+    private Optional<Person> findOwner(String login) {
         return Optional.ofNullable(byAccount.get(new Account(LOGINS, login))).or(() -> findByName(login));
     }
 
@@ -69,7 +69,7 @@ public final class ConfiguredPeople implements People {
 
     /// Resolves a login or a person's name to a login. A word that is both means the login, so the person with that
     /// name must be given by their own login.
-    public String login(String word) {
+    public String resolveLogin(String word) {
         return byAccount.containsKey(new Account(LOGINS, word))
                 ? word
                 : byAccount.entrySet().stream()
@@ -81,7 +81,7 @@ public final class ConfiguredPeople implements People {
     }
 
     /// How many people are in at least one of these groups.
-    public int countIn(Set<String> groups) {
+    public int countInGroups(Set<String> groups) {
         return (int) byName.values().stream()
                 .filter(person -> person.groups().stream().anyMatch(groups::contains))
                 .count();

@@ -13,14 +13,14 @@ final class DefaultsSection {
     private DefaultsSection() {}
 
     /// Returns `clusters`, with the defaults in each of them.
-    static YamlField clusters(Section top) {
+    static YamlField mergeIntoClusters(Section top) {
         var clusters = top.need("clusters", "a section with one key for each cluster");
         return top.find("defaults")
-                .map(defaults -> Defaults.under(clusters, checked(defaults)))
+                .map(defaults -> Defaults.under(clusters, validate(defaults)))
                 .orElse(clusters);
     }
 
-    private static YamlField checked(YamlField defaults) {
+    private static YamlField validate(YamlField defaults) {
         defaults.section("the keys that the clusters share, such as ssh and rooms")
                 .values()
                 .forEach((key, value) -> {

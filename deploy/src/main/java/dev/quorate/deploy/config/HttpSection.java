@@ -20,31 +20,32 @@ final class HttpSection {
 
     private HttpSection() {}
 
-    static HttpSettings read(YamlField field, Supplier<Chats> chats, Supplier<ConfiguredPeople> people) {
+    static HttpSettings read(YamlField field, Supplier<ChatSettings> chats, Supplier<ConfiguredPeople> people) {
         var section = field.section(KEYS);
-        var url = section.read("url", at -> Optional.of(url(at)), Optional.<URI>empty());
+        var url = section.read("url", at -> Optional.of(readUrl(at)), Optional.<URI>empty());
         var proxy = section.read(
                 "proxy",
-                at -> Optional.of(ProxySection.read(at, new RoomNames(chats), people)),
+                at -> Optional.of(ProxySection.read(at, new RoomsReader(chats), people)),
                 Optional.<ProxyLogin>empty());
         if (section.find("proxy").isPresent() && section.find("url").isEmpty()) {
             throw section.lacks("a proxy needs the key url; write url: https://quorate.example.com");
         }
-        return new HttpSettings(listen(section.need("listen", EXAMPLE)), url, proxy, HttpTokens.read(section));
+        return new HttpSettings(
+                readListenAddress(section.need("listen", EXAMPLE)), url, proxy, HttpTokens.read(section));
     }
 
     /// A port alone means loopback.
-    private static InetSocketAddress listen(YamlField field) {
+    private static InetSocketAddress readListenAddress(YamlField field) {
         var match = LISTEN.matcher(field.text(EXAMPLE));
         var port = match.matches() ? Integer.parseInt(match.group(2)) : 0;
         if (port < 1 || port > 65535) {
             throw field.wrong("not PORT or ADDRESS:PORT; write " + EXAMPLE + " for loopback, or 10.0.0.5:" + EXAMPLE);
         }
         var host = Optional.ofNullable(match.group(1)).filter(name -> !name.isEmpty() && !name.equals("localhost"));
-        return new InetSocketAddress(address(field, host.orElse("127.0.0.1")), port);
+        return new InetSocketAddress(parseAddress(field, host.orElse("127.0.0.1")), port);
     }
 
-    static InetAddress address(YamlField field, String text) {
+    static InetAddress parseAddress(YamlField field, String text) {
         try {
             return InetAddress.ofLiteral(text);
         } catch (IllegalArgumentException _) {
@@ -52,7 +53,7 @@ final class HttpSection {
         }
     }
 
-    private static URI url(YamlField field) {
+    private static URI readUrl(YamlField field) {
         var url = URI.create(field.url("https", "http"));
         if (url.getRawPath().length() > 1 || url.getRawQuery() != null || url.getRawFragment() != null) {
             throw field.wrong(

@@ -15,19 +15,19 @@ public record HttpSettings(InetSocketAddress listen, Optional<URI> url, Optional
 
     /// Beyond loopback there is no page without `url`: its logins must not cross a network in plain HTTP.
     public Optional<WebPageAddress> page() {
-        var own = listen.getAddress() instanceof Inet6Address ? "localhost:" + listen.getPort() : words();
+        var own = listen.getAddress() instanceof Inet6Address ? "localhost:" + listen.getPort() : formatAddress();
         return url.map(URI::toString)
                 .or(() -> Optional.of("http://" + own)
                         .filter(_ -> listen.getAddress().isLoopbackAddress()))
                 .map(WebPageAddress::new);
     }
 
-    public OwnNames names() {
+    public OwnNames ownHostNames() {
         return new OwnNames(url.map(URI::getHost).stream().toList());
     }
 
     /// `127.0.0.1:9390`, `[::1]:9390`.
-    public String words() {
+    public String formatAddress() {
         var host = listen.getAddress().getHostAddress().replace("0:0:0:0:0:0:0:", "::");
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + listen.getPort();
     }

@@ -15,15 +15,15 @@ public record HttpTokens(Optional<SecretFile> metrics, Optional<SecretFile> aler
 
     static HttpTokens read(Section http) {
         return new HttpTokens(
-                http.find("metrics-token-file").map(HttpTokens::file),
-                http.find("alerts-token-file").map(HttpTokens::file));
+                http.find("metrics-token-file").map(HttpTokens::readTokenFile),
+                http.find("alerts-token-file").map(HttpTokens::readTokenFile));
     }
 
     public List<SecretFile> files() {
         return Stream.concat(metrics.stream(), alerts.stream()).toList();
     }
 
-    private static SecretFile file(YamlField field) {
+    private static SecretFile readTokenFile(YamlField field) {
         var file = SecretFile.at(field, "/etc/quorate/token");
         if (Files.isRegularFile(file.path()) && !holdsToken(file)) {
             field.note("a token is one word of at least " + Token.SHORTEST

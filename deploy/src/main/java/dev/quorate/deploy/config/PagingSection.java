@@ -28,11 +28,11 @@ final class PagingSection {
 
     static PagingSettings read(Section top) {
         return new PagingSettings(
-                top.read("alertmanager", field -> Optional.of(alertmanagers(field)), Optional.empty()),
-                top.read("heartbeat", field -> Optional.of(heartbeat(field)), Optional.empty()));
+                top.read("alertmanager", field -> Optional.of(readAlertmanagers(field)), Optional.empty()),
+                top.read("heartbeat", field -> Optional.of(readHeartbeat(field)), Optional.empty()));
     }
 
-    private static PagingSettings.Alertmanagers alertmanagers(YamlField field) {
+    private static PagingSettings.Alertmanagers readAlertmanagers(YamlField field) {
         var section = field.section(List.of("url", "token-file", "username", "password-file", CaFile.KEY, "labels"));
         var username = section.find("username").map(name -> name.text("quorate"));
         var token = section.find("token-file");
@@ -51,17 +51,17 @@ final class PagingSection {
         }
         return new PagingSettings.Alertmanagers(
                 urls.stream()
-                        .map(url -> baseUrl(url, secret.isPresent()))
+                        .map(url -> readBaseUrl(url, secret.isPresent()))
                         .distinct()
                         .toList(),
                 username,
                 secret,
                 CaFile.in(section),
-                section.read("labels", PagingSection::labels, Map.of()));
+                section.read("labels", PagingSection::readLabels, Map.of()));
     }
 
     /// Alertmanager mostly speaks plain HTTP inside a network. That is refused only where it would expose a login.
-    private static URI baseUrl(YamlField field, boolean hasLogin) {
+    private static URI readBaseUrl(YamlField field, boolean hasLogin) {
         var url = HeartbeatUrl.parse(field.text(ALERTMANAGER))
                 .filter(read -> read.getRawQuery() == null && read.getRawFragment() == null)
                 .orElseThrow(
@@ -69,7 +69,7 @@ final class PagingSection {
         return hasLogin ? URI.create(field.url("https", "http")) : url;
     }
 
-    private static Map<String, String> labels(YamlField field) {
+    private static Map<String, String> readLabels(YamlField field) {
         var labels = new HashMap<String, String>();
         field.section(LABELS).values().forEach((name, value) -> {
             if (!name.matches("(?!__)[a-zA-Z_][a-zA-Z0-9_]*")) {
@@ -85,15 +85,15 @@ final class PagingSection {
         return labels;
     }
 
-    private static PagingSettings.Heartbeat heartbeat(YamlField field) {
+    private static PagingSettings.Heartbeat readHeartbeat(YamlField field) {
         var section = field.section(List.of("url", "url-file", "every", CaFile.KEY));
         var file = section.find("url-file");
         if (file.isPresent() && section.find("url").isPresent()) {
             throw file.get().wrong("there are two URLs; keep url or url-file");
         }
         return new PagingSettings.Heartbeat(
-                file.isPresent() ? Optional.empty() : Optional.of(heartbeatUrl(section.need("url", HEARTBEAT))),
-                file.map(PagingSection::urlFile),
+                file.isPresent() ? Optional.empty() : Optional.of(readHeartbeatUrl(section.need("url", HEARTBEAT))),
+                file.map(PagingSection::readUrlFile),
                 section.read(
                         "every",
                         every -> every.duration(Duration.ofSeconds(10), Duration.ofHours(1), "10s to 1h, such as 1m"),
@@ -101,12 +101,12 @@ final class PagingSection {
                 CaFile.in(section));
     }
 
-    private static URI heartbeatUrl(YamlField field) {
+    private static URI readHeartbeatUrl(YamlField field) {
         return HeartbeatUrl.parse(field.text(HEARTBEAT))
                 .orElseThrow(() -> field.wrong("not a URL without a login; write one such as " + HEARTBEAT));
     }
 
-    private static SecretFile urlFile(YamlField field) {
+    private static SecretFile readUrlFile(YamlField field) {
         var file = SecretFile.at(field, "/etc/quorate/heartbeat-url");
         if (Files.isRegularFile(file.path()) && !holdsUrl(file)) {
             field.note(file.path() + " does not hold a URL without a login; put one into it, such as " + HEARTBEAT);

@@ -29,15 +29,15 @@ final class PeopleSection {
     private static final Pattern LOGIN = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}._@\\\\+$-]{0,255}");
 
     /// `chat` is the prefix of an account, such as `unix` in `unix:alice`.
-    private record Accounts(String chat, IdFormat ids) {}
+    private record AccountKind(String chat, IdFormat ids) {}
 
-    private static final List<Accounts> ACCOUNTS = Stream.concat(
-                    ChatKind.all().stream().map(kind -> new Accounts(kind.name(), kind.accounts())),
-                    Stream.of(new Accounts("unix", new IdFormat(LOGIN, "a login name such as alice"))))
+    private static final List<AccountKind> ACCOUNTS = Stream.concat(
+                    ChatKind.all().stream().map(kind -> new AccountKind(kind.name(), kind.accounts())),
+                    Stream.of(new AccountKind("unix", new IdFormat(LOGIN, "a login name such as alice"))))
             .toList();
 
     private static final List<String> CHATS =
-            ACCOUNTS.stream().map(Accounts::chat).toList();
+            ACCOUNTS.stream().map(AccountKind::chat).toList();
 
     private static final List<String> KEYS =
             Stream.concat(CHATS.stream(), Stream.of("groups")).toList();
@@ -53,29 +53,29 @@ final class PeopleSection {
             throw people.wrong("nobody is listed; write a key for each person, such as alice: " + EXAMPLE);
         }
         var reading = new PeopleSection();
-        Mistakes.each(section.values().entrySet(), one -> reading.add(one.getKey(), one.getValue()));
+        Mistakes.each(section.values().entrySet(), one -> reading.addPerson(one.getKey(), one.getValue()));
         return new ConfiguredPeople(reading.byName, reading.byAccount, false);
     }
 
-    private void add(String name, YamlField field) {
+    private void addPerson(String name, YamlField field) {
         if (!NAME.matcher(name).matches()) {
             field.note("not a valid name; use up to 32 of a-z, 0-9, dot, dash and underscore, starting with a letter or"
                     + " digit");
         }
         var section = field.section(KEYS);
-        var person = new Person(name, groups(section));
+        var person = new Person(name, readGroups(section));
         byName.put(name, person);
         Mistakes.each(
                 ACCOUNTS,
                 kind -> section.find(kind.chat())
                         .ifPresent(accounts -> Mistakes.each(
-                                accounts.oneOrMore(kind.ids().example()), one -> add(kind, one, person))));
+                                accounts.oneOrMore(kind.ids().example()), one -> addAccount(kind, one, person))));
         if (byAccount.values().stream().noneMatch(person::equals)) {
             throw section.lacks("has no account; write at least one of " + String.join(", ", CHATS));
         }
     }
 
-    private void add(Accounts kind, YamlField field, Person person) {
+    private void addAccount(AccountKind kind, YamlField field, Person person) {
         var id = field.text(kind.ids().example());
         if (id.chars().anyMatch(Character::isISOControl)) {
             throw field.wrong("a backslash in double quotes is an escape; write single quotes, as in 'CORP\\bob'");
@@ -91,7 +91,7 @@ final class PeopleSection {
         }
     }
 
-    private static Set<String> groups(Section section) {
+    private static Set<String> readGroups(Section section) {
         var groups = new HashSet<String>();
         section.find("groups").ifPresent(field -> {
             groups.addAll(field.texts("[etcd-oncall]"));

@@ -37,14 +37,14 @@ final class PolicySection {
 
     /// `clusters` already has the defaults in each cluster.
     ApprovalPolicy read(Optional<YamlField> policy, Supplier<YamlField> clusters) {
-        var written = written(policy);
-        var common = changed(ApprovalPolicy.defaults(), written);
+        var written = readOverrides(policy);
+        var common = applyOverrides(ApprovalPolicy.defaults(), written);
         var own = new HashMap<ClusterName, ApprovalPolicy>();
         Mistakes.each(
                 clusters.get().section("one key for each cluster").values().entrySet(), cluster -> {
-                    if (ClustersSection.isName(cluster.getKey())) {
-                        var overrides = written(cluster.getValue().find("policy"));
-                        var rules = changed(common, overrides);
+                    if (ClustersSection.isValidName(cluster.getKey())) {
+                        var overrides = readOverrides(cluster.getValue().find("policy"));
+                        var rules = applyOverrides(common, overrides);
                         Mistakes.each(
                                 ApprovalPolicy.RISKS,
                                 risk -> refuseEmptyGroups(
@@ -59,7 +59,7 @@ final class PolicySection {
         return new ApprovalPolicy(common.rules(), own);
     }
 
-    private static Map<Risk, YamlField> written(Optional<YamlField> policy) {
+    private static Map<Risk, YamlField> readOverrides(Optional<YamlField> policy) {
         var written = new EnumMap<Risk, YamlField>(Risk.class);
         policy.map(field -> field.section(
                         ApprovalPolicy.RISKS.stream().map(Risk::word).toList()))
@@ -68,30 +68,31 @@ final class PolicySection {
         return written;
     }
 
-    private static ApprovalPolicy changed(ApprovalPolicy standard, Map<Risk, YamlField> written) {
+    private static ApprovalPolicy applyOverrides(ApprovalPolicy standard, Map<Risk, YamlField> written) {
         var rules = new EnumMap<>(standard.rules());
         Mistakes.each(
                 written.entrySet(),
                 one -> rules.put(
                         one.getKey(),
-                        changed(standard.ruleFor(one.getKey()), one.getValue().section(KEYS))));
+                        applyOverrides(
+                                standard.ruleFor(one.getKey()), one.getValue().section(KEYS))));
         return new ApprovalPolicy(rules);
     }
 
-    private static Rule changed(Rule standard, Section section) {
+    private static Rule applyOverrides(Rule standard, Section section) {
         return new Rule(
                 section.read("approvals", field -> field.number(1, MOST_APPROVALS), standard.approvals()),
                 section.read("from", field -> Set.copyOf(field.texts("[etcd-oncall]")), standard.from()),
-                section.read("expires", PolicySection::expires, standard.expires()),
-                section.read("reason", PolicySection::reason, standard.reason()),
+                section.read("expires", PolicySection::readExpiry, standard.expires()),
+                section.read("reason", PolicySection::readReasonRequired, standard.reason()),
                 section.read("type-cluster-name", YamlField::flag, standard.typeClusterName()));
     }
 
-    private static Duration expires(YamlField field) {
+    private static Duration readExpiry(YamlField field) {
         return field.duration(SHORTEST, LONGEST, "a time such as 30s, 15m or 1h, at most 24h");
     }
 
-    private static boolean reason(YamlField field) {
+    private static boolean readReasonRequired(YamlField field) {
         return switch (field.text("required or optional").toLowerCase(Locale.ROOT)) {
             case "required" -> true;
             case "optional" -> false;
@@ -102,14 +103,14 @@ final class PolicySection {
     private void refuseEmptyGroups(Risk risk, Rule rule, YamlField field) {
         rule.from().stream()
                 .sorted()
-                .filter(group -> people.get().countIn(Set.of(group)) == 0)
+                .filter(group -> people.get().countInGroups(Set.of(group)) == 0)
                 .findFirst()
                 .ifPresent(group -> {
-                    throw field.wrong(rule(risk, field) + "nobody is in the group " + group
+                    throw field.wrong(nameDefaultRule(risk, field) + "nobody is in the group " + group
                             + ", so nobody could approve;" + " write groups: [" + group
                             + "] for the people who may approve, or name another group here");
                 });
-        var allowed = people.get().countIn(rule.from());
+        var allowed = people.get().countInGroups(rule.from());
         var isWritten = !field.keyPath().isEmpty();
         if (isWritten && rule.approvals() > allowed) {
             throw field.wrong("needs " + rule.approvals() + " approvals from "
@@ -120,7 +121,7 @@ final class PolicySection {
     }
 
     /// Names the rule if the default applies, because there is no line in the file to point to.
-    private static String rule(Risk risk, YamlField field) {
+    private static String nameDefaultRule(Risk risk, YamlField field) {
         return field.keyPath().isEmpty() ? "policy." + risk.word() + " (the default): " : "";
     }
 }

@@ -20,18 +20,18 @@ final class ProxySection {
 
     private ProxySection() {}
 
-    static ProxyLogin read(YamlField field, RoomNames names, Supplier<ConfiguredPeople> people) {
+    static ProxyLogin read(YamlField field, RoomsReader names, Supplier<ConfiguredPeople> people) {
         var section = field.section(List.of("header", "from", "rooms", "logins"));
         return new ProxyLogin(
-                header(section.need("header", HEADER)),
+                readHeader(section.need("header", HEADER)),
                 section.need("from", FROM).items(FROM).stream()
-                        .map(ProxySection::address)
+                        .map(ProxySection::readAddress)
                         .collect(Collectors.toSet()),
-                section.read("logins", at -> logins(at, people.get()), Map.of()),
-                rooms(section.need("rooms", ROOMS), names, people.get()));
+                section.read("logins", at -> readLogins(at, people.get()), Map.of()),
+                readRooms(section.need("rooms", ROOMS), names, people.get()));
     }
 
-    private static String header(YamlField field) {
+    private static String readHeader(YamlField field) {
         var name = field.text(HEADER);
         if (!name.matches("[A-Za-z][A-Za-z0-9_-]{0,99}")) {
             throw field.wrong("not the name of a header; write one such as " + HEADER);
@@ -39,15 +39,15 @@ final class ProxySection {
         return name;
     }
 
-    private static InetAddress address(YamlField field) {
-        var address = HttpSection.address(field, field.text(FROM));
+    private static InetAddress readAddress(YamlField field) {
+        var address = HttpSection.parseAddress(field, field.text(FROM));
         if (address.isAnyLocalAddress()) {
             throw field.wrong("no request comes from this address; write the proxy's own, such as " + FROM);
         }
         return address;
     }
 
-    private static Map<String, String> logins(YamlField field, ConfiguredPeople people) {
+    private static Map<String, String> readLogins(YamlField field, ConfiguredPeople people) {
         var logins = new HashMap<String, String>();
         field.section(LOGINS).values().forEach((login, at) -> {
             var person = at.text("a name under people");
@@ -62,12 +62,12 @@ final class ProxySection {
         return logins;
     }
 
-    private static Map<String, Set<String>> rooms(YamlField field, RoomNames names, ConfiguredPeople people) {
+    private static Map<String, Set<String>> readRooms(YamlField field, RoomsReader names, ConfiguredPeople people) {
         var rooms = new HashMap<String, Set<String>>();
         field.section(ROOMS).values().forEach((room, at) -> {
             names.check(room, at);
             var groups = Set.copyOf(at.texts("[etcd-oncall]"));
-            if (people.countIn(groups) == 0) {
+            if (people.countInGroups(groups) == 0) {
                 at.note("nobody under people is in these groups; write a group that people have");
             }
             rooms.put(room, groups);

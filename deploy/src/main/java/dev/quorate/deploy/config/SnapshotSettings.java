@@ -12,34 +12,34 @@ import java.util.stream.Stream;
 /// `snapshots` of one cluster.
 ///
 /// - `programs`: the folders in which a restore test finds etcd; empty for the PATH
-public record SnapshotSettings(SnapshotSchedule schedule, List<Path> programs, Optional<CopyTo> copyTo) {
+public record SnapshotSettings(SnapshotSchedule schedule, List<Path> programs, Optional<OffSiteCopy> copyTo) {
 
     public SnapshotSettings {
         programs = List.copyOf(programs);
     }
 
     /// `keyFile` holds secret keys of age, and `recipients` are public ones. At least one of them is there.
-    public record CopyTo(Target target, Optional<SecretFile> keyFile, List<String> recipients) {}
+    public record OffSiteCopy(Target target, Optional<SecretFile> keyFile, List<String> recipients) {}
 
     public sealed interface Target {}
 
     public record Folder(Path path) implements Target {}
 
     /// `prefix` is empty, or ends with a slash.
-    public record S3(URI server, String bucket, String prefix, String region, Login login, Optional<Path> caFile)
+    public record S3(URI server, String bucket, String prefix, String region, S3Login login, Optional<Path> caFile)
             implements Target {}
 
-    public sealed interface Login {}
+    public sealed interface S3Login {}
 
-    public record Key(String id, SecretFile secret, Optional<SecretFile> token) implements Login {}
+    public record AccessKey(String id, SecretFile secret, Optional<SecretFile> token) implements S3Login {}
 
-    public record Provided(AwsEnvironment.CredentialKind by) implements Login {}
+    public record AwsProvider(AwsEnvironment.CredentialKind by) implements S3Login {}
 
     public List<SecretFile> secrets() {
         return copyTo.stream()
                 .flatMap(to -> Stream.concat(
                         to.keyFile().stream(),
-                        to.target() instanceof S3 s3 && s3.login() instanceof Key key
+                        to.target() instanceof S3 s3 && s3.login() instanceof AccessKey key
                                 ? Stream.concat(Stream.of(key.secret()), key.token().stream())
                                 : Stream.empty()))
                 .toList();

@@ -38,15 +38,16 @@ final class SnapshotsSection {
 
     static SnapshotSettings read(YamlField field) {
         var section = field.section(KEYS);
-        var keep = section.read("keep", SnapshotsSection::keep, RetentionPolicy.keepLast(USUALLY_KEPT));
-        var programs = section.read("drill-with", SnapshotsSection::folders, List.<Path>of());
-        var copyTo = section.read("copy-to", at -> Optional.of(copyTo(at)), Optional.<SnapshotSettings.CopyTo>empty());
+        var keep = section.read("keep", SnapshotsSection::readKeepPolicy, RetentionPolicy.keepLast(USUALLY_KEPT));
+        var programs = section.read("drill-with", SnapshotsSection::readFolders, List.<Path>of());
+        var copyTo = section.read(
+                "copy-to", at -> Optional.of(readCopyTo(at)), Optional.<SnapshotSettings.OffSiteCopy>empty());
         var every =
                 section.need("every", "6h").duration(SHORTEST, LONGEST, "a time such as 30m, 6h or 1d, from 5s to 7d");
         return new SnapshotSettings(new SnapshotSchedule(every, keep), programs, copyTo);
     }
 
-    private static RetentionPolicy keep(YamlField field) {
+    private static RetentionPolicy readKeepPolicy(YamlField field) {
         if (!field.isSection()) {
             return RetentionPolicy.keepLast(field.number(1, MOST_KEPT));
         }
@@ -63,7 +64,7 @@ final class SnapshotsSection {
         return keep;
     }
 
-    private static List<Path> folders(YamlField field) {
+    private static List<Path> readFolders(YamlField field) {
         return field.items("[/opt/etcd-3.5, /opt/etcd-3.6]").stream()
                 .map(item -> {
                     var folder = item.path("/opt/etcd-3.6");
@@ -76,7 +77,7 @@ final class SnapshotsSection {
                 .toList();
     }
 
-    private static SnapshotSettings.CopyTo copyTo(YamlField field) {
+    private static SnapshotSettings.OffSiteCopy readCopyTo(YamlField field) {
         var section = field.section(OF_COPY);
         if (section.find("folder").isPresent() == section.find("s3").isPresent()) {
             throw section.lacks("write either folder: /mnt/backup or s3: {url: " + URL + ", ...}");
@@ -84,15 +85,15 @@ final class SnapshotsSection {
         if (section.find("key-file").isEmpty() && section.find("recipients").isEmpty()) {
             throw section.lacks("copies are always encrypted; run age-keygen -o age.key, and write key-file: age.key");
         }
-        return new SnapshotSettings.CopyTo(
+        return new SnapshotSettings.OffSiteCopy(
                 section.find("folder")
                         .<SnapshotSettings.Target>map(folder -> new SnapshotSettings.Folder(folder.path("/mnt/backup")))
-                        .orElseGet(() -> s3(section.need("s3", "{url: " + URL + "}"))),
-                section.find("key-file").map(SnapshotsSection::keyFile),
-                section.read("recipients", SnapshotsSection::recipients, List.of()));
+                        .orElseGet(() -> readS3(section.need("s3", "{url: " + URL + "}"))),
+                section.find("key-file").map(SnapshotsSection::readKeyFile),
+                section.read("recipients", SnapshotsSection::readRecipients, List.of()));
     }
 
-    private static SecretFile keyFile(YamlField field) {
+    private static SecretFile readKeyFile(YamlField field) {
         var file = SecretFile.at(field, "age.key");
         // A file that is missing or open to others is reported already.
         if (Files.isRegularFile(file.path())) {
@@ -105,7 +106,7 @@ final class SnapshotsSection {
         return file;
     }
 
-    private static List<String> recipients(YamlField field) {
+    private static List<String> readRecipients(YamlField field) {
         var keys = field.texts("[age1...]");
         try {
             var _ = AgeKeys.of("", keys);
@@ -115,19 +116,19 @@ final class SnapshotsSection {
         }
     }
 
-    private static SnapshotSettings.S3 s3(YamlField field) {
+    private static SnapshotSettings.S3 readS3(YamlField field) {
         var section = field.section(OF_S3);
         var at = section.need("url", URL);
-        var login = login(section);
+        var login = readLogin(section);
         var environment = new AwsEnvironment(System.getenv());
         var isShort = at.text(URL).startsWith("s3://");
         // A bucket with its own address and key may have nothing to do with the machine's AWS account.
         var region = section.find("region")
-                .map(named -> word(named, "eu-central-1"))
+                .map(named -> readWord(named, "eu-central-1"))
                 .or(() -> AWS_HOST.matcher(at.text(URL)).results().findFirst().map(host -> host.group(1)))
-                .or(() -> environment.region().filter(_ -> isShort || login instanceof SnapshotSettings.Provided))
+                .or(() -> environment.region().filter(_ -> isShort || login instanceof SnapshotSettings.AwsProvider))
                 .orElse("us-east-1");
-        var url = isShort ? expanded(at, environment, region) : URI.create(at.url("https", "http"));
+        var url = isShort ? expandS3Url(at, environment, region) : URI.create(at.url("https", "http"));
         var path = BUCKET_PATH.matcher(url.getRawPath());
         if (!path.matches() || url.getRawQuery() != null) {
             throw at.wrong("not the address of a bucket; write " + URL + ", with letters, digits, dots and dashes");
@@ -143,7 +144,7 @@ final class SnapshotsSection {
                 section.find("ca-file").map(file -> SecretFile.plain(file, "company-ca.pem")));
     }
 
-    private static URI expanded(YamlField field, AwsEnvironment environment, String region) {
+    private static URI expandS3Url(YamlField field, AwsEnvironment environment, String region) {
         var path = field.text(URL).substring("s3:/".length());
         if (!BUCKET_PATH.matcher(path).matches()) {
             throw field.wrong("not the address of a bucket; write s3://BUCKET/PREFIX");
@@ -155,24 +156,24 @@ final class SnapshotsSection {
         }
     }
 
-    private static SnapshotSettings.Login login(Section section) {
+    private static SnapshotSettings.S3Login readLogin(Section section) {
         var chosen = section.find("credentials");
         if (Stream.of("access-key-id", "secret-key-file", "session-token-file")
                 .allMatch(key -> section.find(key).isEmpty())) {
-            return new SnapshotSettings.Provided(
-                    chosen.map(SnapshotsSection::choice).orElse(AwsEnvironment.CredentialKind.ENVIRONMENT));
+            return new SnapshotSettings.AwsProvider(chosen.map(SnapshotsSection::readCredentialSource)
+                    .orElse(AwsEnvironment.CredentialKind.ENVIRONMENT));
         }
         if (chosen.isPresent()) {
             throw chosen.get()
                     .wrong("a key is named too; write either credentials, or access-key-id and secret-key-file");
         }
-        return new SnapshotSettings.Key(
-                word(section.need("access-key-id", "AKIA..."), "AKIA..."),
+        return new SnapshotSettings.AccessKey(
+                readWord(section.need("access-key-id", "AKIA..."), "AKIA..."),
                 section.secret("secret-key-file", "s3-secret"),
                 section.find("session-token-file").map(file -> SecretFile.at(file, "s3-token")));
     }
 
-    private static AwsEnvironment.CredentialKind choice(YamlField field) {
+    private static AwsEnvironment.CredentialKind readCredentialSource(YamlField field) {
         var wanted = "environment, web-identity, container or instance-role";
         return Stream.of(AwsEnvironment.CredentialKind.values())
                 .filter(credentialKind -> credentialKind.configValue().equalsIgnoreCase(field.text(wanted)))
@@ -181,7 +182,7 @@ final class SnapshotsSection {
     }
 
     /// It goes into a header.
-    private static String word(YamlField field, String example) {
+    private static String readWord(YamlField field, String example) {
         var text = field.text(example);
         if (!text.matches("[!-~]{1,256}")) {
             throw field.wrong("not one word; write " + example);

@@ -1,9 +1,9 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.deploy.config.ClusterSettings.Jump;
-import dev.quorate.deploy.config.ClusterSettings.Keys;
+import dev.quorate.deploy.config.ClusterSettings.JumpHost;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
+import dev.quorate.deploy.config.ClusterSettings.SshKeys;
 import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
@@ -41,16 +41,16 @@ final class SshSection {
 
     static Ssh read(YamlField field) {
         var section = field.section(KEYS);
-        var user = field.orElse(() -> user(section.need("user", "core")), "core");
-        var port = section.read("port", SshSection::port, STANDARD_PORT);
-        var tunnel = section.read("tunnel", SshSection::tunnel, Optional.<SshTunnel.End>empty());
+        var user = field.orElse(() -> readUser(section.need("user", "core")), "core");
+        var port = section.read("port", SshSection::readPort, STANDARD_PORT);
+        var tunnel = section.read("tunnel", SshSection::readTunnel, Optional.<SshTunnel.End>empty());
         var mistakes = new Mistakes();
-        var keys = mistakes.read(() -> keys(section));
+        var keys = mistakes.read(() -> readKeys(section));
         var knownHosts =
                 mistakes.read(() -> SecretFile.plain(section.need("known-hosts", "known_hosts"), "known_hosts"));
         mistakes.refuse();
         var direct = new Ssh(user, keys.get(), knownHosts.get(), port, Optional.empty(), List.of(), tunnel);
-        var jumps = section.find("jump").map(at -> jumps(at, direct)).orElse(List.of());
+        var jumps = section.find("jump").map(at -> readJumps(at, direct)).orElse(List.of());
         if (jumps.isEmpty() && tunnel.equals(Optional.of(SshTunnel.End.JUMP))) {
             throw section.need("tunnel", "jump").wrong("there is no jump host; add jump, or write host or loopback");
         }
@@ -58,36 +58,36 @@ final class SshSection {
     }
 
     /// The pinned host keys and the tunnel are always the cluster's. So are the user and the key on its jump hosts.
-    static Ssh changed(Ssh standard, YamlField field) {
+    static Ssh applyOverrides(Ssh standard, YamlField field) {
         var section = field.section(OF_HOST);
         return new Ssh(
-                section.read("user", SshSection::user, standard.user()),
-                keysOr(standard.keys(), section),
+                section.read("user", SshSection::readUser, standard.user()),
+                readKeysOr(standard.keys(), section),
                 standard.knownHosts(),
-                section.read("port", SshSection::port, standard.port()),
-                section.find("address").map(SshSection::address),
-                section.read("jump", at -> jumps(at, standard), standard.jumps()),
+                section.read("port", SshSection::readPort, standard.port()),
+                section.find("address").map(SshSection::readAddress),
+                section.read("jump", at -> readJumps(at, standard), standard.jumps()),
                 standard.tunnel());
     }
 
-    private static Keys keysOr(Keys standard, Section section) {
+    private static SshKeys readKeysOr(SshKeys standard, Section section) {
         return Stream.of("key", "passphrase-file", "agent")
                         .anyMatch(key -> section.find(key).isPresent())
-                ? keys(section)
+                ? readKeys(section)
                 : standard;
     }
 
-    private static Keys keys(Section section) {
-        var agent = section.find("agent").flatMap(SshSection::agent);
+    private static SshKeys readKeys(Section section) {
+        var agent = section.find("agent").flatMap(SshSection::readAgent);
         var passphrase = section.find("passphrase-file").map(at -> SecretFile.at(at, "passphrase"));
         var isKeyless =
                 agent.isPresent() && passphrase.isEmpty() && section.find("key").isEmpty();
-        return new Keys(
+        return new SshKeys(
                 isKeyless ? Optional.empty() : Optional.of(section.secret("key", "id_ed25519")), passphrase, agent);
     }
 
     /// The socket need not exist yet, because the agent may start after the bot.
-    private static Optional<Path> agent(YamlField field) {
+    private static Optional<Path> readAgent(YamlField field) {
         var example = "true, or the path of its socket";
         return switch (field.text(example).toLowerCase(Locale.ROOT)) {
             case "false", "no", "off" -> Optional.empty();
@@ -102,17 +102,17 @@ final class SshSection {
         };
     }
 
-    private static List<Jump> jumps(YamlField field, Ssh standard) {
+    private static List<JumpHost> readJumps(YamlField field, Ssh standard) {
         if (!field.isList() && !field.isSection() && field.text(JUMP).equalsIgnoreCase("none")) {
             return List.of();
         }
-        var jumps = new ArrayList<Jump>();
+        var jumps = new ArrayList<JumpHost>();
         for (var item : field.isList() ? field.items("[" + JUMP + "]") : List.of(field)) {
             if (item.isSection()) {
-                jumps.add(jump(item.section(OF_JUMP), standard));
+                jumps.add(readJump(item.section(OF_JUMP), standard));
             } else {
                 Stream.of(item.text(JUMP).split(",", -1))
-                        .forEach(word -> jumps.add(jump(item, word.strip(), standard)));
+                        .forEach(word -> jumps.add(readJump(item, word.strip(), standard)));
             }
         }
         if (jumps.size() > MOST_JUMPS) {
@@ -121,25 +121,25 @@ final class SshSection {
         return jumps;
     }
 
-    private static Jump jump(Section section, Ssh standard) {
-        return new Jump(
-                address(section.need("host", "bastion.example.com")),
-                section.read("port", SshSection::port, STANDARD_PORT),
-                section.read("user", SshSection::user, standard.user()),
-                keysOr(standard.keys(), section),
+    private static JumpHost readJump(Section section, Ssh standard) {
+        return new JumpHost(
+                readAddress(section.need("host", "bastion.example.com")),
+                section.read("port", SshSection::readPort, STANDARD_PORT),
+                section.read("user", SshSection::readUser, standard.user()),
+                readKeysOr(standard.keys(), section),
                 section.find("known-hosts")
                         .map(at -> SecretFile.plain(at, "known_hosts"))
                         .orElse(standard.knownHosts()));
     }
 
-    private static Jump jump(YamlField field, String word, Ssh standard) {
+    private static JumpHost readJump(YamlField field, String word, Ssh standard) {
         var parts = SHORT.matcher(word);
         var host = parts.matches() ? Objects.requireNonNullElse(parts.group(2), parts.group(3)) : "";
         var port = host.isEmpty() || parts.group(4) == null ? STANDARD_PORT : Integer.parseInt(parts.group(4));
         if (!Address.isValid(host) || port > HIGHEST_PORT) {
             throw field.wrong("not a jump host; write " + JUMP);
         }
-        return new Jump(
+        return new JumpHost(
                 new Address(host),
                 port,
                 Objects.requireNonNullElse(parts.group(1), standard.user()),
@@ -147,7 +147,7 @@ final class SshSection {
                 standard.knownHosts());
     }
 
-    private static Optional<SshTunnel.End> tunnel(YamlField field) {
+    private static Optional<SshTunnel.End> readTunnel(YamlField field) {
         var wanted = "jump, host, loopback or none";
         return switch (field.text(wanted).toLowerCase(Locale.ROOT)) {
             case "jump" -> Optional.of(SshTunnel.End.JUMP);
@@ -158,7 +158,7 @@ final class SshSection {
         };
     }
 
-    private static Address address(YamlField field) {
+    private static Address readAddress(YamlField field) {
         var text = field.text("an IP address or a DNS name");
         if (!Address.isValid(text)) {
             throw field.wrong("not a host address; write an IP address or a DNS name");
@@ -166,7 +166,7 @@ final class SshSection {
         return new Address(text);
     }
 
-    private static String user(YamlField field) {
+    private static String readUser(YamlField field) {
         var user = field.text("a login name such as core");
         if (!USER.matcher(user).matches()) {
             throw field.wrong("not a login name; write one such as core");
@@ -174,7 +174,7 @@ final class SshSection {
         return user;
     }
 
-    private static int port(YamlField field) {
+    private static int readPort(YamlField field) {
         return field.number(1, HIGHEST_PORT);
     }
 }

@@ -21,33 +21,33 @@ final class StoreSection {
 
     private StoreSection() {}
 
-    static Store read(Section top) {
+    static StoreSettings read(Section top) {
         var field = top.need("store", EXAMPLE);
         var text = field.text(EXAMPLE);
         if (text.startsWith("sqlite:")) {
-            FOR_POSTGRESQL.forEach(key -> top.find(key).ifPresent(StoreSection::refuse));
-            return sqlite(field, text.substring("sqlite:".length()));
+            FOR_POSTGRESQL.forEach(key -> top.find(key).ifPresent(StoreSection::refuseForSqlite));
+            return readSqlite(field, text.substring("sqlite:".length()));
         }
         if (text.startsWith("postgresql:")) {
-            return new Store.Postgresql(
-                    PostgresqlText.address(field, text),
+            return new StoreSettings.Postgresql(
+                    PostgresqlUrlParser.parse(field, text),
                     SecretFile.at(top.need("store-password-file", "store-password"), "store-password"),
-                    top.find("store-key-file").map(StoreSection::key),
+                    top.find("store-key-file").map(StoreSection::readKeyFile),
                     top.read("store-folder", at -> at.path(FOLDER), Path.of(FOLDER)),
-                    top.read("store-lease", StoreSection::lease, LeaseTiming.LEASE));
+                    top.read("store-lease", StoreSection::readLease, LeaseTiming.LEASE));
         }
         throw field.wrong("unknown kind of store; write " + EXAMPLE);
     }
 
-    private static Store sqlite(YamlField field, String path) {
+    private static StoreSettings readSqlite(YamlField field, String path) {
         if (path.isBlank()) {
             throw field.wrong("the file is missing; write " + EXAMPLE);
         }
-        return new Store.Sqlite(field.path(path, EXAMPLE));
+        return new StoreSettings.Sqlite(field.path(path, EXAMPLE));
     }
 
     /// Refuses a short key, because anybody who can read the database could brute-force it.
-    private static SecretFile key(YamlField field) {
+    private static SecretFile readKeyFile(YamlField field) {
         var file = SecretFile.at(field, "store-key");
         if (file.path().toFile().isFile() && file.path().toFile().length() < SHORTEST_KEY) {
             throw field.wrong(file.path() + " is shorter than " + SHORTEST_KEY
@@ -57,11 +57,11 @@ final class StoreSection {
     }
 
     /// A slow database answer would end a shorter lease. A longer one would leave a cluster waiting for minutes.
-    private static Duration lease(YamlField field) {
+    private static Duration readLease(YamlField field) {
         return field.duration(SHORTEST, LONGEST, "a time from 10s to 5m");
     }
 
-    private static void refuse(YamlField field) {
+    private static void refuseForSqlite(YamlField field) {
         field.note("only PostgreSQL needs it; remove the key");
     }
 }

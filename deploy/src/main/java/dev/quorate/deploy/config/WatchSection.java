@@ -34,7 +34,7 @@ final class WatchSection {
             var approvers = policy.forCluster(name).ruleFor(Risk.DESTRUCTIVE).from();
             cluster.getValue()
                     .find("watch")
-                    .flatMap(watch -> groups(watch, approvers, people))
+                    .flatMap(watch -> readOnCallGroups(watch, approvers, people))
                     .ifPresent(groups -> onCall.put(name, groups));
         });
         var watched = clusters.stream()
@@ -52,21 +52,22 @@ final class WatchSection {
         return new WatchSettings(onCall, listens, WatchSettings.EVERY);
     }
 
-    private static Optional<Set<String>> groups(YamlField watch, Set<String> approvers, ConfiguredPeople people) {
+    private static Optional<Set<String>> readOnCallGroups(
+            YamlField watch, Set<String> approvers, ConfiguredPeople people) {
         if (!watch.isSection()) {
             return Optional.of(approvers).filter(_ -> watch.flag());
         }
         return Optional.of(watch.section(List.of("call"))
                 .find("call")
                 .map(call -> call.oneOrMore("[etcd-oncall]").stream()
-                        .map(group -> known(group, people))
+                        .map(group -> readKnownGroup(group, people))
                         .collect(Collectors.toSet()))
                 .orElse(approvers));
     }
 
-    private static String known(YamlField field, ConfiguredPeople people) {
+    private static String readKnownGroup(YamlField field, ConfiguredPeople people) {
         var group = field.text("etcd-oncall");
-        if (people.countIn(Set.of(group)) == 0) {
+        if (people.countInGroups(Set.of(group)) == 0) {
             throw field.wrong("nobody is in the group " + group + ", so nobody would be called; write groups: [" + group
                     + "] for the people on call");
         }

@@ -15,20 +15,20 @@ final class WitnessSection {
 
     private WitnessSection() {}
 
-    static Witnesses read(Optional<YamlField> field, Supplier<Chats> chats) {
-        return field.map(at -> read(at, new RoomNames(chats))).orElse(Witnesses.NOBODY);
+    static WitnessSettings read(Optional<YamlField> field, Supplier<ChatSettings> chats) {
+        return field.map(at -> read(at, new RoomsReader(chats))).orElse(WitnessSettings.NOBODY);
     }
 
-    private static Witnesses read(YamlField field, RoomNames names) {
+    private static WitnessSettings read(YamlField field, RoomsReader names) {
         var section = field.section(List.of("rooms", "syslog"));
         if (section.values().isEmpty()) {
             throw field.wrong("no witness is configured; write rooms: [\"console:audit\"] or syslog: " + EXAMPLE);
         }
-        var syslog = section.read("syslog", at -> Optional.of(syslog(at)), Optional.<InetSocketAddress>empty());
-        return new Witnesses(section.find("rooms").map(names::read).orElse(List.of()), syslog);
+        var syslog = section.read("syslog", at -> Optional.of(readSyslog(at)), Optional.<InetSocketAddress>empty());
+        return new WitnessSettings(section.find("rooms").map(names::read).orElse(List.of()), syslog);
     }
 
-    private static InetSocketAddress syslog(YamlField field) {
+    private static InetSocketAddress readSyslog(YamlField field) {
         var match = SYSLOG.matcher(field.text(EXAMPLE));
         if (match.matches() && Address.isValid(match.group(1))) {
             var port = Integer.parseInt(match.group(2));

@@ -17,11 +17,11 @@ import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
-import dev.quorate.deploy.config.Chats;
+import dev.quorate.deploy.config.ChatSettings;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.HttpSettings;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.paging.PagingWiring;
 import dev.quorate.deploy.record.PageTexts;
 import dev.quorate.deploy.store.LostEvents;
@@ -162,11 +162,11 @@ final class Bot {
         services.forEach(this::begin);
         awaitConnected();
         every(TICK, "reloads", () -> whileLeading(() -> reloads.news().ifPresent(engine::announce)));
-        if (configuration.chats().console().map(Chats.Console::allowAs).orElse(false)) {
+        if (configuration.chats().console().map(ChatSettings.Console::allowAs).orElse(false)) {
             engine.announce(
                     "Drill: on the console root may speak as any person (allow-as). Two names may be one person.");
         }
-        if (configuration.store() instanceof Store.Postgresql shared
+        if (configuration.store() instanceof StoreSettings.Postgresql shared
                 && shared.key().isEmpty()) {
             LOG.warn("there is no store-key-file: whoever can write the database can speak and vote as anybody");
             engine.announce(

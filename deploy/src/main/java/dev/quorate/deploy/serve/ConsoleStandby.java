@@ -11,7 +11,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
-import dev.quorate.deploy.config.Chats;
+import dev.quorate.deploy.config.ChatSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class ConsoleStandby implements AutoCloseable {
 
     ConsoleStandby(
             Configuration configuration,
-            Chats.Console settings,
+            ChatSettings.Console settings,
             Store store,
             Supplier<Optional<String>> leader,
             Clock clock) {

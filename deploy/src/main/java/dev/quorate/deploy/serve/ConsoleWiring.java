@@ -2,18 +2,19 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.core.port.Clock;
-import dev.quorate.deploy.config.Chats;
+import dev.quorate.deploy.config.ChatSettings;
 import dev.quorate.deploy.config.Configuration;
 import java.util.List;
 import java.util.function.Function;
 
 /// Creates the terminal chat from the configuration, without opening it.
 record ConsoleWiring(Configuration configuration, Clock clock) {
-    ConsoleChat chat(Chats.Console console, Function<String, List<String>> completion) {
+    ConsoleChat chat(ChatSettings.Console console, Function<String, List<String>> completion) {
         var allowAs = console.allowAs() ? ConsoleChat.AllowAs.ROOT : ConsoleChat.AllowAs.NOBODY;
         var logins = configuration.people();
         return new ConsoleChat(
-                new ConsoleChat.Settings(console.socket(), rooms(), allowAs, logins::login, configuration.page()),
+                new ConsoleChat.Settings(
+                        console.socket(), rooms(), allowAs, logins::resolveLogin, configuration.page()),
                 completion,
                 clock);
     }

@@ -4,7 +4,7 @@ import dev.quorate.chat.console.CannotListen;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.Configuration;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
@@ -63,8 +63,8 @@ public final class LeadershipLoop {
                 configuration.http(),
                 configuration.page().map(_ -> Site.standingBy()).orElse(Routes.NONE));
         switch (configuration.store()) {
-            case Store.Sqlite sqlite -> serveAlone(sqlite);
-            case Store.Postgresql postgresql -> takeTurns(postgresql);
+            case StoreSettings.Sqlite sqlite -> serveAlone(sqlite);
+            case StoreSettings.Postgresql postgresql -> takeTurns(postgresql);
         }
     }
 
@@ -87,7 +87,7 @@ public final class LeadershipLoop {
     }
 
     /// The bot exits after the disk fails a write. Only a restart shows what the disk really holds.
-    private void serveAlone(Store.Sqlite store) throws CannotListen, InterruptedException {
+    private void serveAlone(StoreSettings.Sqlite store) throws CannotListen, InterruptedException {
         SqliteJournal journal;
         // A reload waits for this, for its interrupt would leave the store half open.
         synchronized (starting) {
@@ -136,7 +136,7 @@ public final class LeadershipLoop {
     }
 
     /// The next leader resumes the work that was in progress when a turn ended.
-    private void takeTurns(Store.Postgresql store) throws CannotListen, InterruptedException {
+    private void takeTurns(StoreSettings.Postgresql store) throws CannotListen, InterruptedException {
         try (var election = new LeaderElection(store, clock)) {
             while (!over.get()) {
                 var term = await(election);

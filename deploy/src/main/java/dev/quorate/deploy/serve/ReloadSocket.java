@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
@@ -45,7 +45,7 @@ public final class ReloadSocket {
     }
 
     /// Prefers systemd's folder, which is known even if the file has become unreadable or names another store.
-    public static ReloadSocket of(Path config, Store store) {
+    public static ReloadSocket of(Path config, StoreSettings store) {
         return new ReloadSocket(runtimeFolder().orElseGet(store::folder).resolve(socketName(config)));
     }
 

@@ -51,7 +51,7 @@ public final class Web implements AutoCloseable {
             close();
         }
         always = all;
-        now.ifPresent(http -> names = http.names());
+        now.ifPresent(http -> names = http.ownHostNames());
         if (moves) {
             listener = now.map(this::open);
         }
@@ -91,7 +91,7 @@ public final class Web implements AutoCloseable {
                     http.listen(), () -> names, () -> leading.get().and(always));
         } catch (IOException e) {
             throw new CannotStart(
-                    "cannot listen at " + http.words() + ": " + e.getMessage()
+                    "cannot listen at " + http.formatAddress() + ": " + e.getMessage()
                             + ". Free that port, or change `http.listen`.",
                     e);
         }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.store;
 
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.journal.Lease;
 import dev.quorate.journal.LeaseTiming;
 import dev.quorate.journal.PostgresqlJournal;
@@ -29,7 +29,7 @@ public final class LeaderElection implements AutoCloseable {
     /// The number of heartbeats per lease duration. The lease is lost if this many fail in a row.
     private static final int BEATS = 5;
 
-    private final Store.Postgresql store;
+    private final StoreSettings.Postgresql store;
     private final Clock clock;
     private final Standby standby;
     private String said = "";
@@ -37,7 +37,7 @@ public final class LeaderElection implements AutoCloseable {
     private volatile Optional<Term> owed = Optional.empty();
 
     /// Throws StoreException if the database does not exist or this bot cannot use it.
-    public LeaderElection(Store.Postgresql store, Clock clock) {
+    public LeaderElection(StoreSettings.Postgresql store, Clock clock) {
         this.store = store;
         this.clock = clock;
         this.standby = Standby.at(
@@ -55,7 +55,7 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    private static Path seen(Store.Postgresql store) {
+    private static Path seen(StoreSettings.Postgresql store) {
         return store.folder()
                 .resolve(URLEncoder.encode(store.address().database(), StandardCharsets.UTF_8) + ".signed");
     }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.store;
 
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.AuditCheckpoint;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.journal.Bookmark;
 import dev.quorate.journal.SqlJournal;
 import java.util.Optional;
@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 public final class LostEvents {
     private LostEvents() {}
 
-    public static Bookmark bookmark(Store store) {
+    public static Bookmark bookmark(StoreSettings store) {
         return Bookmark.below(
                 store.folder(),
                 switch (store) {
-                    case Store.Sqlite(var file) -> String.valueOf(file.getFileName());
-                    case Store.Postgresql shared -> shared.address().database();
+                    case StoreSettings.Sqlite(var file) -> String.valueOf(file.getFileName());
+                    case StoreSettings.Postgresql shared -> shared.address().database();
                 });
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.store;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.journal.Backup;
 import dev.quorate.journal.Lease;
@@ -24,11 +24,11 @@ import java.util.Optional;
 public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) {
 
     /// For a file that only this bot uses.
-    public static OpenStore alone(Store.Sqlite store, SqliteJournal journal) {
+    public static OpenStore alone(StoreSettings.Sqlite store, SqliteJournal journal) {
         return new OpenStore(journal, store.folder(), Optional.empty());
     }
 
-    static OpenStore led(Store.Postgresql store, PostgresqlJournal journal) {
+    static OpenStore led(StoreSettings.Postgresql store, PostgresqlJournal journal) {
         return new OpenStore(journal, store.folder(), Optional.of(journal.lease()));
     }
 
@@ -48,27 +48,27 @@ public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) 
     }
 
     /// Opens the record read-only, even while bots write.
-    public static SqlJournal forReading(Store store) {
+    public static SqlJournal forReading(StoreSettings store) {
         return switch (store) {
-            case Store.Sqlite(var file) -> SqliteJournal.openForReading(file);
-            case Store.Postgresql(var address, var password, var key, _, _) ->
+            case StoreSettings.Sqlite(var file) -> SqliteJournal.openForReading(file);
+            case StoreSettings.Postgresql(var address, var password, var key, _, _) ->
                 PostgresqlJournal.openForReading(address, read(password), key.map(OpenStore::read));
         };
     }
 
     /// Returns the key that signs the record, if it has one.
-    public static Optional<String> key(Store store) {
+    public static Optional<String> key(StoreSettings store) {
         return switch (store) {
-            case Store.Sqlite(var file) -> Backup.keyOf(file);
-            case Store.Postgresql shared -> shared.key().map(OpenStore::read);
+            case StoreSettings.Sqlite(var file) -> Backup.keyOf(file);
+            case StoreSettings.Postgresql shared -> shared.key().map(OpenStore::read);
         };
     }
 
     /// Returns the folder that the store from before was moved to, if any.
-    public static Optional<Path> restore(Store store, Restore restore) {
+    public static Optional<Path> restore(StoreSettings store, Restore restore) {
         return switch (store) {
-            case Store.Sqlite(var file) -> restore.into(file);
-            case Store.Postgresql shared -> {
+            case StoreSettings.Sqlite(var file) -> restore.into(file);
+            case StoreSettings.Postgresql shared -> {
                 restore.into(shared.address(), read(shared.password()), key(shared));
                 yield Optional.empty();
             }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.wiring;
 
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.snapshot.AwsEnvironment;
 import java.io.IOException;
@@ -24,7 +24,7 @@ final class OwnSecrets {
 
     private static List<SecretFile> files(Configuration configuration) {
         var files = new ArrayList<SecretFile>();
-        if (configuration.store() instanceof Store.Postgresql postgresql) {
+        if (configuration.store() instanceof StoreSettings.Postgresql postgresql) {
             files.add(postgresql.password());
             postgresql.key().ifPresent(files::add);
         }
@@ -39,7 +39,9 @@ final class OwnSecrets {
         var files = new ArrayList<SecretFile>();
         cluster.snapshots().ifPresent(snapshots -> files.addAll(snapshots.secrets()));
         cluster.auth().ifPresent(login -> files.add(login.password()));
-        cluster.tls().flatMap(ClusterSettings.Tls::client).ifPresent(identity -> files.add(identity.key()));
+        cluster.tls()
+                .flatMap(ClusterSettings.Tls::client)
+                .ifPresent(clientCertificate -> files.add(clientCertificate.key()));
         for (var keys : cluster.sshKeys()) {
             keys.key().ifPresent(files::add);
             keys.passphrase().ifPresent(files::add);

@@ -94,14 +94,14 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
 
     private static CredentialSource credentialSource(SnapshotSettings.S3 s3) throws IOException {
         return switch (s3.login()) {
-            case SnapshotSettings.Key(var id, var secret, var token) ->
+            case SnapshotSettings.AccessKey(var id, var secret, var token) ->
                 new CredentialSource.Stored(
                         "`access-key-id` and `secret-key-file`",
                         () -> new S3AccessKey(
                                 id,
                                 secret.as(SnapshotWiring::requireNotEmpty),
                                 token.isPresent() ? token.get().as(SnapshotWiring::requireNotEmpty) : ""));
-            case SnapshotSettings.Provided(var by) ->
+            case SnapshotSettings.AwsProvider(var by) ->
                 new AwsEnvironment(System.getenv()).credentialSource(by, s3.region());
         };
     }

@@ -32,7 +32,7 @@ final class SshLogins {
                 ssh.address().orElse(host), ssh.port(), ssh.user(), keys(ssh.keys()), ssh.knownHosts(), before);
     }
 
-    private static SshSettings.Keys keys(ClusterSettings.Keys keys) {
+    private static SshSettings.Keys keys(ClusterSettings.SshKeys keys) {
         return new SshSettings.Keys(
                 keys.key().map(SecretFile::path), keys.passphrase().map(SecretFile::path), keys.agent());
     }

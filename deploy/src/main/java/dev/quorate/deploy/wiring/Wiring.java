@@ -6,7 +6,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.deploy.config.ClusterSettings;
-import dev.quorate.deploy.config.ClusterSettings.Login;
+import dev.quorate.deploy.config.ClusterSettings.EtcdLogin;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.config.ClusterSettings.Tls;
 import dev.quorate.deploy.config.Configuration;
@@ -76,11 +76,12 @@ public record Wiring(Path folder, Clock clock, Redactor redaction, EventLoops lo
         return new EtcdAccess.Tls(
                 tls.ca(),
                 tls.client()
-                        .map(identity -> new EtcdAccess.ClientCertificate(
-                                identity.cert(), identity.key().path())));
+                        .map(clientCertificate -> new EtcdAccess.ClientCertificate(
+                                clientCertificate.cert(),
+                                clientCertificate.key().path())));
     }
 
-    private EtcdAccess.Login login(Login login) {
+    private EtcdAccess.Login login(EtcdLogin login) {
         return new EtcdAccess.Login(login.username(), () -> secret(login.password()));
     }
 

@@ -54,7 +54,7 @@ final class ConfigurationTest {
                 .containsExactly("Slack by socket", "Discord");
         assertThat(read.chats().console().orElseThrow().allowAs()).isFalse();
         assertThat(read.witnesses())
-                .isEqualTo(new Witnesses(
+                .isEqualTo(new WitnessSettings(
                         List.of("console:audit"),
                         Optional.of(InetSocketAddress.createUnresolved("logs.example.com", 514))));
         assertThat(read.rooms())
@@ -64,7 +64,7 @@ final class ConfigurationTest {
     @Test
     void relative_paths_start_at_the_file() {
         var read = read(ConfigurationFolder.WHOLE);
-        assertThat(read.store()).isEqualTo(new Store.Sqlite(temporary.resolve("quorate.db")));
+        assertThat(read.store()).isEqualTo(new StoreSettings.Sqlite(temporary.resolve("quorate.db")));
         assertThat(read.store().folder()).isEqualTo(temporary);
         var tls = read.clusters().getFirst().tls().orElseThrow();
         assertThat(tls.ca()).isEqualTo(temporary.resolve("ca.pem"));
@@ -111,13 +111,13 @@ final class ConfigurationTest {
                         .replace(
                                 "bob: {unix: bob,", "carol: {unix: bob, groups: [etcd-oncall]}\n  bob: {unix: robert,"))
                 .people();
-        assertThat(people.login("alice.smith")).isEqualTo("asmith");
-        assertThat(people.login("asmith")).isEqualTo("asmith");
-        assertThat(people.login("bob")).isEqualTo("bob");
-        assertThat(people.findByAccount(new Account("unix", people.login("bob"))))
+        assertThat(people.resolveLogin("alice.smith")).isEqualTo("asmith");
+        assertThat(people.resolveLogin("asmith")).isEqualTo("asmith");
+        assertThat(people.resolveLogin("bob")).isEqualTo("bob");
+        assertThat(people.findByAccount(new Account("unix", people.resolveLogin("bob"))))
                 .isEqualTo(people.findByName("carol"));
-        assertThat(people.login("robert")).isEqualTo("robert");
-        assertThat(people.login("mallory")).isEqualTo("mallory");
+        assertThat(people.resolveLogin("robert")).isEqualTo("robert");
+        assertThat(people.resolveLogin("mallory")).isEqualTo("mallory");
     }
 
     @Test
@@ -157,12 +157,12 @@ final class ConfigurationTest {
 
     @Test
     void a_store_on_postgresql_has_an_address_a_folder_and_a_lease() {
-        var brief = (Store.Postgresql) postgresql("postgresql://quorate@db/quorate", "");
+        var brief = (StoreSettings.Postgresql) postgresql("postgresql://quorate@db/quorate", "");
         assertThat(brief.address())
                 .isEqualTo(new PostgresqlAddress("db", 5432, "quorate", "quorate", "verify-full", Optional.empty()));
         assertThat(brief.folder()).isEqualTo(Path.of("/var/lib/quorate"));
         assertThat(brief.lease()).isEqualTo(Duration.ofSeconds(15));
-        var whole = (Store.Postgresql)
+        var whole = (StoreSettings.Postgresql)
                 postgresql("postgresql://bot@[::1]:5433/q?sslmode=verify-ca&sslrootcert=ca.pem", """
                     store-folder: own
                     store-lease: 1m
@@ -177,13 +177,13 @@ final class ConfigurationTest {
 
     @Test
     void on_this_machine_postgresql_needs_no_certificate() {
-        assertThat(((Store.Postgresql) postgresql("postgresql://quorate@localhost/quorate", ""))
+        assertThat(((StoreSettings.Postgresql) postgresql("postgresql://quorate@localhost/quorate", ""))
                         .address()
                         .sslMode())
                 .isEqualTo("prefer");
     }
 
-    private Store postgresql(String address, String more) {
+    private StoreSettings postgresql(String address, String more) {
         return read(ConfigurationFolder.WHOLE.replace(
                         "store: sqlite:quorate.db\n",
                         "store: " + address + "\nstore-password-file: etcd-password\n" + more))
@@ -200,7 +200,7 @@ final class ConfigurationTest {
     void the_store_is_found_in_a_file_whose_other_parts_are_in_work() {
         folder.write("store: sqlite:quorate.db\nclusters: {}\n");
         assertThat(ConfigurationFile.readStore(folder.file()))
-                .isEqualTo(new Store.Sqlite(temporary.resolve("quorate.db")));
+                .isEqualTo(new StoreSettings.Sqlite(temporary.resolve("quorate.db")));
     }
 
     @Test

@@ -13,7 +13,7 @@ import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.store.OpenStore;
@@ -251,7 +251,7 @@ final class BackInTimeTest {
                     + "\nstore-lease: 5m";
             var read = ConfigurationFile.read(config());
             String plan;
-            try (var election = new LeaderElection((Store.Postgresql) read.store(), new SystemClock())) {
+            try (var election = new LeaderElection((StoreSettings.Postgresql) read.store(), new SystemClock())) {
                 start(read, election.await(() -> {}).open(), reloads);
                 plan = approvedByBob();
                 assertThat(quorate("record", "backup", backup).text()).contains("up to 2:");
@@ -272,7 +272,7 @@ final class BackInTimeTest {
             sh("rm -r state");
 
             assertThat(quorate("record", "restore", backup).exit()).isZero();
-            try (var election = new LeaderElection((Store.Postgresql) read.store(), new SystemClock())) {
+            try (var election = new LeaderElection((StoreSettings.Postgresql) read.store(), new SystemClock())) {
                 start(read, election.await(() -> {}).open(), new Reloads(new SystemClock()));
                 carolCannotStart(plan, RunState.VOID);
                 assertThat(run().last()).contains("older copy");

@@ -10,7 +10,7 @@ import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.wiring.Access;
@@ -36,7 +36,7 @@ final class LeadershipLoopTest {
         try (var database = PostgresServer.in(folder)) {
             var configuration = configuration(database);
             var clock = new SystemClock();
-            try (var other = new LeaderElection((Store.Postgresql) configuration.store(), clock)) {
+            try (var other = new LeaderElection((StoreSettings.Postgresql) configuration.store(), clock)) {
                 database.sql("insert into run values ('forged', 1, 'lab', 'console:ops', '', '')");
                 Access none = _ -> {
                     throw new IllegalStateException("no turn is to begin");
@@ -55,7 +55,7 @@ final class LeadershipLoopTest {
     void a_bot_whose_turn_fails_as_it_begins_gives_the_lease_back_before_it_pauses() throws Exception {
         try (var database = PostgresServer.in(folder)) {
             var configuration = configuration(database);
-            try (var other = new LeaderElection((Store.Postgresql) configuration.store(), new SystemClock())) {
+            try (var other = new LeaderElection((StoreSettings.Postgresql) configuration.store(), new SystemClock())) {
                 var clock = new PausingClock();
                 var leadership = ServeParts.loop(configuration, LeadershipLoopTest::simulated, clock, () -> {
                     clock.watched = Optional.of(Thread.currentThread());

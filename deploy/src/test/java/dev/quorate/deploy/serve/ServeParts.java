@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.Configuration;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.SystemClock;
@@ -17,7 +17,7 @@ final class ServeParts {
     }
 
     static OpenStore openSqlite(Configuration configuration) {
-        var store = (Store.Sqlite) configuration.store();
+        var store = (StoreSettings.Sqlite) configuration.store();
         return OpenStore.alone(store, SqliteJournal.open(store.file()));
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.testing.Await;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
 import java.io.IOException;
@@ -46,7 +46,8 @@ final class LeaderElectionTest {
         var own = folder.resolve(name);
         var password = Files.writeString(folder.resolve(name + ".password"), PostgresServer.PASSWORD);
         return new LeaderElection(
-                new Store.Postgresql(database.address(), new SecretFile(password), Optional.empty(), own, LEASE),
+                new StoreSettings.Postgresql(
+                        database.address(), new SecretFile(password), Optional.empty(), own, LEASE),
                 clock);
     }
 

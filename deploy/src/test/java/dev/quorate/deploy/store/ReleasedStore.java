@@ -16,7 +16,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.WatchSettings;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
@@ -75,8 +75,8 @@ final class ReleasedStore {
         try (var database = PostgresServer.in(folder)) {
             database.sql(new String(bytes(release, "quorate.sql.gz"), StandardCharsets.UTF_8));
             var password = new SecretFile(Files.writeString(folder.resolve("password"), PostgresServer.PASSWORD));
-            var store =
-                    new Store.Postgresql(database.address(), password, Optional.empty(), folder, Duration.ofMinutes(5));
+            var store = new StoreSettings.Postgresql(
+                    database.address(), password, Optional.empty(), folder, Duration.ofMinutes(5));
             try (var election = new LeaderElection(store, new ReleasedStoreTest.WithoutPauses());
                     var journal = election.lead().orElseThrow().journal()) {
                 use.of(journal);

@@ -6,7 +6,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.RunState;
-import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.journal.SqlJournal;
@@ -56,7 +56,8 @@ final class ReleasedStoreTest {
             var key = secret.isEmpty()
                     ? Optional.<SecretFile>empty()
                     : Optional.of(new SecretFile(Files.writeString(folder.resolve("key"), secret)));
-            var store = new Store.Postgresql(database.address(), new SecretFile(password), key, folder, NO_BEAT_IN);
+            var store =
+                    new StoreSettings.Postgresql(database.address(), new SecretFile(password), key, folder, NO_BEAT_IN);
             try (var reading = OpenStore.forReading(store)) {
                 isReadBeforeABotOfTodayStarts(reading);
             }

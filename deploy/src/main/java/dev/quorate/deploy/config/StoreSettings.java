@@ -8,12 +8,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// The location of the audit record and of a bot's own files.
-public sealed interface Store {
+public sealed interface StoreSettings {
     /// Returns the folder of this bot's own files. The clusters' snapshots are below it.
     Path folder();
 
     /// One file; its lock is beside it.
-    record Sqlite(Path file) implements Store {
+    record Sqlite(Path file) implements StoreSettings {
         @Override
         public Path folder() {
             return Objects.requireNonNull(file.getParent(), "the store's path is absolute");
@@ -26,5 +26,5 @@ public sealed interface Store {
     /// - `lease`: how long a bot stays leader without reaching the database
     record Postgresql(
             PostgresqlAddress address, SecretFile password, Optional<SecretFile> key, Path folder, Duration lease)
-            implements Store {}
+            implements StoreSettings {}
 }

@@ -12,21 +12,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Reads `rooms`. A room's chat must be under `chats`, or the room would look configured but get no answers.
-final class RoomNames {
+final class RoomsReader {
     private static final IdFormat CONSOLE =
             new IdFormat(Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}"), "console:ops");
 
-    private record Rooms(String chat, IdFormat ids, Predicate<Chats> served) {}
+    private record RoomKind(String chat, IdFormat ids, Predicate<ChatSettings> served) {}
 
-    private final List<Rooms> kinds = new ArrayList<>();
+    private final List<RoomKind> kinds = new ArrayList<>();
 
-    private final Supplier<Chats> chats;
+    private final Supplier<ChatSettings> chats;
 
-    RoomNames(Supplier<Chats> chats) {
+    RoomsReader(Supplier<ChatSettings> chats) {
         this.chats = chats;
         ChatKind.all()
-                .forEach(kind -> kinds.add(new Rooms(kind.name(), kind.rooms(), read -> read.hasService(kind.name()))));
-        kinds.add(new Rooms("console", CONSOLE, read -> read.console().isPresent()));
+                .forEach(kind ->
+                        kinds.add(new RoomKind(kind.name(), kind.rooms(), read -> read.hasService(kind.name()))));
+        kinds.add(new RoomKind("console", CONSOLE, read -> read.console().isPresent()));
     }
 
     List<String> read(YamlField field) {
@@ -44,7 +45,7 @@ final class RoomNames {
         var kind = kinds.stream()
                 .filter(known -> text.startsWith(known.chat() + ":"))
                 .findFirst()
-                .orElseThrow(() -> field.wrong("not a room; write " + forms()));
+                .orElseThrow(() -> field.wrong("not a room; write " + listForms()));
         if (!kind.ids().matches(text.substring(kind.chat().length() + 1))) {
             throw field.wrong("not a room of " + kind.chat() + "; write one such as "
                     + kind.ids().example());
@@ -54,7 +55,7 @@ final class RoomNames {
         }
     }
 
-    private static String forms() {
+    private static String listForms() {
         return ChatKind.all().stream().map(kind -> kind.name() + ":ID").collect(Collectors.joining(", "))
                 + " or console:NAME";
     }

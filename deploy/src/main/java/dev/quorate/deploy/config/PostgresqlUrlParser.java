@@ -12,28 +12,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Reads `postgresql://user@host:port/database?sslmode=MODE&sslrootcert=FILE`. The port and the query are optional.
-final class PostgresqlText {
+final class PostgresqlUrlParser {
     private static final String EXAMPLE = "postgresql://user@host/database";
     private static final int PORT = 5432;
     private static final List<String> OPTIONS = List.of("sslmode", "sslrootcert");
     private static final List<String> MODES = List.of("disable", "prefer", "require", "verify-ca", "verify-full");
     private static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.1", "[::1]");
 
-    private PostgresqlText() {}
+    private PostgresqlUrlParser() {}
 
-    static PostgresqlAddress address(YamlField field, String text) {
-        var uri = uri(field, text);
-        var options = options(field, uri);
+    static PostgresqlAddress parse(YamlField field, String text) {
+        var uri = parseUri(field, text);
+        var options = parseOptions(field, uri);
         return new PostgresqlAddress(
                 uri.getHost().replace("[", "").replace("]", ""),
                 uri.getPort() < 0 ? PORT : uri.getPort(),
                 uri.getPath().substring(1),
                 uri.getUserInfo(),
-                mode(field, uri, options),
-                Optional.ofNullable(options.get("sslrootcert")).map(file -> certificate(field, file)));
+                readSslMode(field, uri, options),
+                Optional.ofNullable(options.get("sslrootcert")).map(file -> readCaFile(field, file)));
     }
 
-    private static URI uri(YamlField field, String text) {
+    private static URI parseUri(YamlField field, String text) {
         try {
             var uri = new URI(text);
             var user = uri.getUserInfo();
@@ -53,7 +53,7 @@ final class PostgresqlText {
         }
     }
 
-    private static Map<String, String> options(YamlField field, URI uri) {
+    private static Map<String, String> parseOptions(YamlField field, URI uri) {
         var options = new HashMap<String, String>();
         if (uri.getQuery() != null) {
             for (var option : uri.getQuery().split("&", -1)) {
@@ -68,7 +68,7 @@ final class PostgresqlText {
     }
 
     /// Verifies a remote server by default, so that the record and the password reach only the intended one.
-    private static String mode(YamlField field, URI uri, Map<String, String> options) {
+    private static String readSslMode(YamlField field, URI uri, Map<String, String> options) {
         var mode = options.getOrDefault("sslmode", THIS_MACHINE.contains(uri.getHost()) ? "prefer" : "verify-full");
         if (!MODES.contains(mode)) {
             throw field.wrong("unknown sslmode " + mode + "; write one of " + String.join(", ", MODES));
@@ -76,7 +76,7 @@ final class PostgresqlText {
         return mode;
     }
 
-    private static Path certificate(YamlField field, String file) {
+    private static Path readCaFile(YamlField field, String file) {
         var path = field.path(file, EXAMPLE + "?sslrootcert=db-ca.pem");
         if (!Files.isReadable(path)) {
             throw field.wrong("there is no readable file " + path + "; name the database's CA certificate");

@@ -7,10 +7,10 @@ import java.util.Optional;
 /// The recipients of the audit record's checkpoint at the end of each run.
 ///
 /// - `syslog`: receives it over UDP; the address is not resolved yet
-public record Witnesses(List<String> rooms, Optional<InetSocketAddress> syslog) {
-    static final Witnesses NOBODY = new Witnesses(List.of(), Optional.empty());
+public record WitnessSettings(List<String> rooms, Optional<InetSocketAddress> syslog) {
+    static final WitnessSettings NOBODY = new WitnessSettings(List.of(), Optional.empty());
 
-    public Witnesses {
+    public WitnessSettings {
         rooms = List.copyOf(rooms);
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The chats that people reach the bot through; at least one.
-public record Chats(List<ChatService> services, Optional<Console> console) {
-    public Chats {
+public record ChatSettings(List<ChatService> services, Optional<Console> console) {
+    public ChatSettings {
         services = List.copyOf(services);
     }
 
