@@ -2,7 +2,7 @@ package dev.quorate.deploy.check;
 
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.deploy.config.Configuration;
-import dev.quorate.deploy.paging.PagingWiring;
+import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.http.paging.Alertmanager;
 import dev.quorate.http.paging.HeartbeatUrl;
 import java.io.IOException;

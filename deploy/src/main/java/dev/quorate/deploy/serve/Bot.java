@@ -22,11 +22,11 @@ import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.deploy.config.StoreSettings;
-import dev.quorate.deploy.paging.PagingWiring;
 import dev.quorate.deploy.record.PageTexts;
 import dev.quorate.deploy.store.LostEvents;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.http.Routes;
 import dev.quorate.http.monitoring.Heartbeat;
@@ -302,7 +302,7 @@ final class Bot {
 
     private PagingTargets paging() {
         try {
-            return open(new PagingWiring(configuration.paging())).paging(configuration.page());
+            return open(new PagingWiring(configuration.paging())).toPaging(configuration.page());
         } catch (ConnectionBlocked e) {
             throw new CannotStart("paging: " + e.getMessage() + "; " + e.advice(), e);
         }

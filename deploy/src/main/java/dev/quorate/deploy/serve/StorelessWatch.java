@@ -21,8 +21,8 @@ import dev.quorate.core.watch.polling.WatchStore;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
-import dev.quorate.deploy.paging.PagingWiring;
 import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
@@ -105,7 +105,7 @@ final class StorelessWatch implements AutoCloseable {
         var engine = new Engine(
                 new EngineParts(clusters, Runbooks.all(), configuration.policy(), configuration.people(), store, clock),
                 configuration.watch().withoutStore(),
-                paging.paging(configuration.page()).withoutHeartbeat());
+                paging.toPaging(configuration.page()).withoutHeartbeat());
         opened.push(engine);
         var chats = new ArrayList<ChatPort>();
         consoles.forEach(console -> chats.add(new CriticalOnly(console.chat(), console::tell)));

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.paging;
+package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.ConnectionBlocked;
@@ -26,29 +26,30 @@ public final class PagingWiring implements AutoCloseable {
     public PagingWiring(PagingSettings settings) throws ConnectionBlocked {
         if (settings.alertmanagers().isPresent()) {
             var all = settings.alertmanagers().get();
-            var client = client(all.caFile());
+            var client = createClient(all.caFile());
             all.urls()
-                    .forEach(url -> alertmanagers.add(new Alertmanager(client, url, authorization(all), all.labels())));
+                    .forEach(url ->
+                            alertmanagers.add(new Alertmanager(client, url, authorizationHeader(all), all.labels())));
         }
         heartbeat = settings.heartbeat().isEmpty()
                 ? Optional.empty()
-                : Optional.of(heartbeat(settings.heartbeat().get()));
+                : Optional.of(createHeartbeat(settings.heartbeat().get()));
     }
 
-    private HeartbeatUrl heartbeat(PagingSettings.Heartbeat settings) throws ConnectionBlocked {
+    private HeartbeatUrl createHeartbeat(PagingSettings.Heartbeat settings) throws ConnectionBlocked {
         var url = settings.urlFile()
                 .<Secret>map(file -> () -> file.as(text -> text))
                 .orElse(() -> settings.url().orElseThrow().toString());
-        return new HeartbeatUrl(client(settings.caFile()), url, settings.every());
+        return new HeartbeatUrl(createClient(settings.caFile()), url, settings.every());
     }
 
-    private WebClient client(Optional<Path> caFile) throws ConnectionBlocked {
+    private WebClient createClient(Optional<Path> caFile) throws ConnectionBlocked {
         var client = new WebClient(Network.of(System.getenv(), caFile), WebClient.DEADLINE);
         clients.add(client);
         return client;
     }
 
-    private static Optional<Secret> authorization(PagingSettings.Alertmanagers settings) {
+    private static Optional<Secret> authorizationHeader(PagingSettings.Alertmanagers settings) {
         return settings.secret()
                 .map(file -> () -> file.as(secret -> settings.username()
                         .map(name -> "Basic "
@@ -65,7 +66,7 @@ public final class PagingWiring implements AutoCloseable {
         return heartbeat;
     }
 
-    public PagingTargets paging(Optional<WebPageAddress> webPage) {
+    public PagingTargets toPaging(Optional<WebPageAddress> webPage) {
         return new PagingTargets(List.copyOf(alertmanagers), webPage, heartbeat.map(url -> url));
     }
 
