@@ -13,8 +13,8 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.provision.ClusterLook;
-import dev.quorate.deploy.provision.FileCheck;
+import dev.quorate.deploy.lint.EndpointObserver;
+import dev.quorate.deploy.lint.HostFileLinter;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.wiring.SystemResolver;
@@ -66,7 +66,7 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
 
     @Override
     public int run() throws InterruptedException {
-        return config.isPresent() ? run(config.get()) : print(new FileCheck(List.of()).findings(files));
+        return config.isPresent() ? run(config.get()) : print(new HostFileLinter(List.of()).lint(files));
     }
 
     private int run(Path config) throws InterruptedException {
@@ -100,8 +100,9 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
                                     done, connections.connectedClusters().size()),
                             drills));
             if (!files.isEmpty()) {
-                var clusters = new ClusterLook(clock, OBSERVATION_TIMEOUT).clusters(connections.connectedClusters());
-                lines.addAll(new FileCheck(clusters).findings(files));
+                var clusters =
+                        new EndpointObserver(clock, OBSERVATION_TIMEOUT).observeAll(connections.connectedClusters());
+                lines.addAll(new HostFileLinter(clusters).lint(files));
             }
             return lines;
         }

@@ -13,7 +13,7 @@ import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.provision.ClusterLook;
+import dev.quorate.deploy.lint.EndpointObserver;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
@@ -53,7 +53,7 @@ public record CheckUpgradeCommand(
             // Warms up: class loading and handshakes slow the first look, and must not be mistaken for a silent
             // member.
             try (var _ = streams.showProgress("looking")) {
-                new ClusterLook(clock, CheckCommand.OBSERVATION_TIMEOUT).at(connected);
+                new EndpointObserver(clock, CheckCommand.OBSERVATION_TIMEOUT).observe(connected);
             }
             var cluster = connected.toPorts(new SystemResolver());
             var seen = new Observer(clock).observe(cluster, Purpose.DECISION);

@@ -12,8 +12,7 @@ import dev.quorate.deploy.cli.io.Operand;
 import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.provision.ClusterLook;
-import dev.quorate.deploy.provision.RenderedFiles;
+import dev.quorate.deploy.lint.EndpointObserver;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
@@ -66,12 +65,12 @@ record RenderCommand(Arguments given, Clock clock, CommandOutput streams) implem
     private int render(ConnectedCluster connected, NewHost host) throws InterruptedException {
         ClusterState seen;
         try (var _ = streams.showProgress("looking")) {
-            seen = new ClusterLook(clock, CheckCommand.OBSERVATION_TIMEOUT).at(connected);
+            seen = new EndpointObserver(clock, CheckCommand.OBSERVATION_TIMEOUT).observe(connected);
         }
         return switch (HostFileRenderer.render(seen, connected.inventory().id(), host)) {
             case HostFileRenderer.Rendered(var rendering) -> {
                 var files = new RenderedFiles(host, rendering, given.get(FORM));
-                yield streams.print(given.wantsJson(), files.json(clock.now()), files.lines());
+                yield streams.print(given.wantsJson(), files.toJson(clock.now()), files.toLines());
             }
             case HostFileRenderer.Refused(var refusal) -> printRefusal(refusal);
         };
@@ -79,7 +78,7 @@ record RenderCommand(Arguments given, Clock clock, CommandOutput streams) implem
 
     private int printRefusal(Refusal refusal) {
         if (given.wantsJson()) {
-            streams.print(List.of(RenderedFiles.json(clock.now(), refusal).toString()));
+            streams.print(List.of(RenderedFiles.toJson(clock.now(), refusal).toString()));
             return ExitCode.BAD;
         }
         return streams.fail(refusal.text());

@@ -24,7 +24,7 @@ import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.provision.ClusterLook;
+import dev.quorate.deploy.lint.EndpointObserver;
 import dev.quorate.deploy.setup.CannotSetUp;
 import dev.quorate.deploy.setup.Discovery;
 import dev.quorate.deploy.setup.Setup;
@@ -106,7 +106,7 @@ record StandaloneQuestion(
             // Warms up: a process's first look waits for class loading, which must not be mistaken for a silent
             // member.
             try (var _ = streams.showProgress("looking")) {
-                new ClusterLook(clock, WATCH_INTERVAL).at(wanted.getFirst());
+                new EndpointObserver(clock, WATCH_INTERVAL).observe(wanted.getFirst());
             }
             return answerForClusters(wanted);
         }

@@ -1,0 +1,136 @@
+package dev.quorate.deploy.lint;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.deploy.check.CheckLine;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads files that set up etcd on hosts and reports conflicts: within each file, among the drop-ins of one unit, and
+/// with the running clusters.
+///
+/// - `clusters`: empty if no configuration was given
+public record HostFileLinter(List<LiveCluster> clusters) {
+    public HostFileLinter {
+        clusters = List.copyOf(clusters);
+    }
+
+    public List<CheckLine> lint(List<Path> files) {
+        var lines = new ArrayList<CheckLine>();
+        var dropIns = new LinkedHashMap<String, List<SystemdUnit>>();
+        var environmentFiles = new ArrayList<EnvironmentFile>();
+        for (var file : files) {
+            var parsedHostFile = new HostFileReader(file).read();
+            lines.addAll(parsedHostFile.lines());
+            environmentFiles.addAll(parsedHostFile.environmentFiles());
+            parsedHostFile
+                    .units()
+                    .forEach(unit -> dropIns.computeIfAbsent(groupKey(unit), _ -> new ArrayList<>())
+                            .add(unit));
+        }
+        var units = dropIns.values().stream().map(HostFileLinter::mergeUnits).toList();
+        for (var unit : units) {
+            var report = new LintReport(unit.label(), lines);
+            for (var path : unit.environmentFiles()) {
+                if (environmentFiles.stream().noneMatch(file -> file.isNamedBy(path))) {
+                    report.warn("its settings in " + path + " were not checked", "name that file too");
+                }
+            }
+            var own = environmentFiles.stream().filter(file -> isPartOf(file, unit, environmentFiles));
+            checkUnit(unit.withEnvironmentFiles(own.toList()), report);
+        }
+        for (var file : environmentFiles) {
+            var report = new LintReport(file.label(), lines);
+            file.checkSyntax(report);
+            if (units.stream().noneMatch(unit -> isPartOf(file, unit, environmentFiles))) {
+                checkUnit(file.toStandaloneUnit(), report);
+            }
+        }
+        return lines;
+    }
+
+    /// Files with the same name belong to different hosts, so each is checked alone.
+    private static boolean isPartOf(EnvironmentFile file, SystemdUnit unit, List<EnvironmentFile> all) {
+        return unit.environmentFiles().stream().anyMatch(file::isNamedBy)
+                && all.stream()
+                                .filter(other -> other.name().equals(file.name()))
+                                .count()
+                        == 1;
+    }
+
+    /// A unit from a whole configuration is checked alone. Single files are grouped by their folder's unit.
+    private static String groupKey(SystemdUnit unit) {
+        return unit.parts().size() == 1
+                        && unit.label().equals(unit.parts().getFirst().label())
+                ? unit.name()
+                : unit.label();
+    }
+
+    private static SystemdUnit mergeUnits(List<SystemdUnit> units) {
+        var first = units.getFirst();
+        return units.size() == 1
+                ? first
+                : new SystemdUnit(
+                        first.name() + " with " + units.size() + " files",
+                        first.name(),
+                        units.stream().flatMap(unit -> unit.parts().stream()).toList());
+    }
+
+    private void checkUnit(SystemdUnit unit, LintReport report) {
+        var effectiveUnit = EffectiveUnit.of(unit);
+        var settings = UnitSettings.of(effectiveUnit);
+        var cluster = findCluster(settings);
+        var flagCheck = new FlagSettingsCheck(unit, settings, report);
+        checkOverrides(unit, report);
+        unit.effectiveFiles()
+                .forEach(unitFile -> UnitSyntaxCheck.checkFile(unitFile.text(), report.withLabel(unitFile.label())));
+        new ExecCommandCheck(unit, effectiveUnit, settings, report).run();
+        new BootstrapCheck(unit, settings, report).run();
+        flagCheck.run();
+        new SettingValueCheck(unit, settings, report).run();
+        new ListenUrlCheck(unit, settings, report).run();
+        settings.imageVersion()
+                .or(() -> effectiveUnit.container().flatMap(Container::version))
+                .or(() -> cluster.flatMap(LiveCluster::oldestVersion))
+                .ifPresent(flagCheck::checkRemovedIn);
+        if (cluster.isPresent()) {
+            new ClusterJoinCheck(settings, cluster.get(), report).run();
+        } else if (!clusters.isEmpty()) {
+            var names = clusters.stream().map(LiveCluster::name).toList();
+            report.warn(
+                    "names no host of " + String.join(", ", names) + ", so it was not compared",
+                    "add the host to clusters.NAME.hosts in the configuration");
+        }
+    }
+
+    /// Finds files of a unit that hide each other (systemd.unit: for equal names, /etc beats /run beats /usr/lib).
+    static void checkOverrides(SystemdUnit unit, LintReport report) {
+        for (var unitFile : unit.parts()) {
+            var file = report.withLabel(unitFile.label());
+            var other = unit.findOverride(unitFile);
+            if (other.isPresent()) {
+                file.fail(
+                        other.get().label() + " has the same name and hides it: systemd reads only that one",
+                        "remove or rename one of them");
+            } else if (unitFile.place() != UnitFile.Directory.RUN && Repairs.isOne(unitFile.name())) {
+                file.warn(
+                        "a drop-in of this name in /etc hides the one that a repair writes into /run",
+                        "give it another name, such as 30-join.conf");
+            }
+        }
+    }
+
+    /// Returns the cluster that has a host named in the files, or the only cluster if there is just one.
+    private Optional<LiveCluster> findCluster(UnitSettings settings) {
+        var urls = new ArrayList<>(settings.listUrls("initial-advertise-peer-urls"));
+        urls.addAll(InitialCluster.of(settings).urls());
+        var hosts = urls.stream().map(Url::address).toList();
+        return clusters.stream()
+                .filter(cluster -> clusters.size() == 1 || cluster.hasAnyHost(hosts))
+                .findFirst();
+    }
+}

@@ -1,0 +1,146 @@
+package dev.quorate.deploy.lint;
+
+import dev.quorate.deploy.yaml.SavedText.Flaw;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// A text in the syntax of systemd's unit files (systemd.syntax, `src/shared/conf-parser.c`): sections, `Key=Value`,
+/// lines joined by a backslash, and comments, also between joined lines. Anything that systemd would log and ignore is
+/// a fault.
+record UnitFileContent(List<Entry> entries, List<Flaw> faults) {
+    UnitFileContent {
+        entries = List.copyOf(entries);
+        faults = List.copyOf(faults);
+    }
+
+    /// `line` is the entry's first line.
+    record Entry(int line, String section, String key, String value) {
+        boolean isServiceKey(String wanted) {
+            return section.equals("Service") && key.equals(wanted);
+        }
+    }
+
+    List<Entry> findServiceEntries(String key) {
+        return entries.stream().filter(entry -> entry.isServiceKey(key)).toList();
+    }
+
+    static UnitFileContent parse(String text) {
+        var parser = new Parser();
+        var lines = text.lines().toList();
+        for (var at = 0; at < lines.size(); at++) {
+            parser.readLine(
+                    lines.get(at),
+                    at + 1 < lines.size() && lines.get(at + 1).stripLeading().startsWith("--"));
+        }
+        parser.endLogicalLine();
+        return new UnitFileContent(parser.entries, parser.faults);
+    }
+
+    private static final class Parser {
+        private static final Pattern BLANK_AFTER_BACKSLASH = Pattern.compile(".*\\\\[ \t]+");
+
+        private final List<Entry> entries = new ArrayList<>();
+        private final List<Flaw> faults = new ArrayList<>();
+        private final StringBuilder joined = new StringBuilder();
+        private String section = "";
+        private boolean continues;
+        private boolean outside;
+        private boolean flagsCutOff;
+        private int line;
+        private int begin;
+
+        void readLine(String raw, boolean beforeFlag) {
+            line++;
+            var text = raw.stripLeading();
+            if (text.startsWith("#") || text.startsWith(";")) {
+                return;
+            }
+            if (!continues) {
+                begin = line;
+            }
+            if (BLANK_AFTER_BACKSLASH.matcher(raw).matches()) {
+                addFault(line, "a space after the backslash, so the line ends there", "remove the space");
+            } else if (beforeFlag && !endsInBackslash(text) && (continues || text.startsWith("Exec"))) {
+                text = repairContinuation(text);
+            }
+            continues = endsInBackslash(text);
+            joined.append(continues ? text.substring(0, text.length() - 1) + " " : text);
+            if (!continues) {
+                endLogicalLine();
+            }
+        }
+
+        /// Reports the missing continuation once and parses on as if it were there, so follow-up errors do not bury
+        /// it.
+        private String repairContinuation(String text) {
+            if (!flagsCutOff) {
+                addFault(
+                        line,
+                        (text.endsWith("\\") ? "two backslashes" : "no backslash")
+                                + " at the end, so the line ends there and etcd gets none of the flags below",
+                        "end each line but the last with one backslash");
+            }
+            flagsCutOff = true;
+            return (text.endsWith("\\") ? text.substring(0, text.length() - 2) : text) + " \\";
+        }
+
+        void endLogicalLine() {
+            var text = joined.toString().strip();
+            joined.setLength(0);
+            continues = false;
+            if (text.startsWith("[")) {
+                readSectionHeader(text);
+            } else if (!text.isEmpty()) {
+                readAssignment(text);
+            }
+        }
+
+        private static boolean endsInBackslash(String text) {
+            var backslashes = text.length();
+            while (backslashes > 0 && text.charAt(backslashes - 1) == '\\') {
+                backslashes--;
+            }
+            return (text.length() - backslashes) % 2 == 1;
+        }
+
+        private void readSectionHeader(String text) {
+            if (!text.endsWith("]")) {
+                addFault(
+                        begin,
+                        text + " is not a section header, so systemd ignores the lines below it",
+                        "write [Service]");
+            }
+            section = text.substring(1, text.endsWith("]") ? text.length() - 1 : text.length());
+        }
+
+        private void readAssignment(String text) {
+            var equals = text.indexOf('=');
+            var key = text.split("[:=]", 2)[0];
+            if (text.startsWith(key + ":") && SystemdServiceKeys.isKnown(key)) {
+                addFault(begin, "a colon after " + key + ", so systemd ignores the line", "write " + key + "=");
+            } else if (equals < 0) {
+                addFault(begin, "no `=` in `" + text + "`, so systemd ignores it", "write KEY=VALUE");
+            } else if (section.isEmpty()) {
+                reportNoSection();
+            } else {
+                entries.add(new Entry(
+                        begin,
+                        section,
+                        text.substring(0, equals).strip(),
+                        text.substring(equals + 1).strip()));
+            }
+        }
+
+        private void reportNoSection() {
+            if (!outside) {
+                addFault(begin, "no section is above this line, so systemd ignores it", "write [Service] above it");
+            }
+            outside = true;
+        }
+
+        private void addFault(int at, String what, String instead) {
+            faults.add(new Flaw(at, what, instead));
+        }
+    }
+}
