@@ -6,7 +6,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Operand;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.record.RunSelector;
+import dev.quorate.deploy.record.RunMatch;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.journal.SqlJournal;
 import java.nio.file.Path;
@@ -20,10 +20,10 @@ record AuditRecordReader(Path config, CommandOutput streams) {
 
     int withRun(
             String word, ToIntBiFunction<SqlJournal, RunId> ofRun, ToIntBiFunction<SqlJournal, IncidentId> ofIncident) {
-        return withAuditRecord(journal -> switch (RunSelector.in(journal, word)) {
-            case RunSelector.None(var line) -> streams.fail(line);
-            case RunSelector.One(var run) -> ofRun.applyAsInt(journal, run);
-            case RunSelector.OneIncident(var incident) -> ofIncident.applyAsInt(journal, incident);
+        return withAuditRecord(journal -> switch (RunMatch.find(journal, word)) {
+            case RunMatch.None(var line) -> streams.fail(line);
+            case RunMatch.OneRun(var run) -> ofRun.applyAsInt(journal, run);
+            case RunMatch.OneIncident(var incident) -> ofIncident.applyAsInt(journal, incident);
         });
     }
 

@@ -47,9 +47,9 @@ record RecordExportCommand(Arguments given, CommandOutput streams) implements Co
 
     private static List<String> export(SqlJournal journal, RunId run, Format format) {
         return switch (format) {
-            case MD -> readRunExport(journal, run).markdown();
-            case HTML -> readRunExport(journal, run).html();
-            case JSON -> List.of(RunExport.json(journal, run).toPrettyString());
+            case MD -> readRunExport(journal, run).toMarkdown();
+            case HTML -> readRunExport(journal, run).toHtml();
+            case JSON -> List.of(RunExport.toJson(journal, run).toPrettyString());
         };
     }
 
@@ -59,9 +59,9 @@ record RecordExportCommand(Arguments given, CommandOutput streams) implements Co
 
     private static List<String> export(SqlJournal journal, IncidentId incident, Format format) {
         return switch (format) {
-            case MD -> IncidentExport.markdown(journal, incident);
-            case HTML -> IncidentExport.html(journal, incident);
-            case JSON -> IncidentExport.json(journal, incident);
+            case MD -> IncidentExport.toMarkdown(journal, incident);
+            case HTML -> IncidentExport.toHtml(journal, incident);
+            case JSON -> IncidentExport.toJson(journal, incident);
         };
     }
 }

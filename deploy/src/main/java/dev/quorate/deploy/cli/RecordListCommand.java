@@ -33,9 +33,9 @@ public record RecordListCommand(Arguments given, Clock clock, CommandOutput stre
             var incidents = new IncidentList(journal.incidents(), filter);
             return streams.print(
                     given.wantsJson(),
-                    Stream.concat(runs.json().stream(), incidents.json().stream())
+                    Stream.concat(runs.toJson().stream(), incidents.toJson().stream())
                             .toList(),
-                    Stream.concat(runs.lines().stream(), incidents.lines().stream())
+                    Stream.concat(runs.toLines().stream(), incidents.toLines().stream())
                             .toList());
         });
     }

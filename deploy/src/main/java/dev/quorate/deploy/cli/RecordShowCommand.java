@@ -25,11 +25,11 @@ record RecordShowCommand(Arguments given, CommandOutput streams) implements Comm
                         given.requireOperand(AuditRecordReader.RUN),
                         (journal, run) -> {
                             var history = RunHistory.of(journal.entries(run));
-                            return streams.print(given.wantsJson(), history.json(), history.lines());
+                            return streams.print(given.wantsJson(), history.toJson(), history.toLines());
                         },
                         (journal, incident) -> {
                             var history = IncidentHistory.read(incident, journal.incidents(), journal);
-                            return streams.print(given.wantsJson(), history.json(), history.lines());
+                            return streams.print(given.wantsJson(), history.toJson(), history.toLines());
                         });
     }
 }

@@ -9,7 +9,7 @@ import dev.quorate.deploy.cli.io.Operand;
 import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.record.RecordFile;
+import dev.quorate.deploy.record.ExportVerifier;
 import dev.quorate.deploy.store.LostEvents;
 import dev.quorate.journal.Backup;
 import dev.quorate.journal.SqlJournal;
@@ -44,7 +44,8 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
                 .map(Arguments::parsePath)
                 .map(file -> new Backup(file).exists()
                         ? verifyBackup(file, witness)
-                        : printResult(file.toString(), RecordFile.verify(file, witness), oldCheckpointCaveat(witness)))
+                        : printResult(
+                                file.toString(), ExportVerifier.verify(file, witness), oldCheckpointCaveat(witness)))
                 .orElseGet(() -> new AuditRecordReader(given.configFile(), streams)
                         .withAuditRecord(journal ->
                                 printResult("the record", verifyRecord(journal, witness), rollbackWarning(journal))));

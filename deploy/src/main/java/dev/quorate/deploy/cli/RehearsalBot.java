@@ -16,7 +16,7 @@ import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.RehearsalCluster;
 import dev.quorate.core.watch.WatchSettings;
-import dev.quorate.deploy.record.PageTexts;
+import dev.quorate.deploy.record.PageRunTexts;
 import dev.quorate.http.HttpListener;
 import dev.quorate.http.OwnNames;
 import dev.quorate.http.Routes;
@@ -79,7 +79,7 @@ final class RehearsalBot implements AutoCloseable {
         var address = listener.map(open -> new WebPageAddress("http://127.0.0.1:" + open.port()));
         site = address.map(at -> new Site(
                 new Site.Settings(at, people, List.of(inventory), Optional.empty()),
-                new Site.Sources(engine.watch(), store.journal(), new PageTexts(store), new Redactor(), clock),
+                new Site.Sources(engine.watch(), store.journal(), new PageRunTexts(store), new Redactor(), clock),
                 new Sessions(clock)));
         console = new ConsoleChat(
                 new ConsoleChat.Settings(

@@ -22,45 +22,46 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
     /// Returns one line per line of a host's journal, and one line for any other event.
     List<String> lines(RunEvent event) {
         return switch (event) {
-            case RunEvent.Heard output -> hostOutput(output);
+            case RunEvent.Heard output -> hostLines(output);
             case RunEvent.Spilled(var last, var slice) -> {
-                var lines = new ArrayList<>(hostOutput(last));
+                var lines = new ArrayList<>(hostLines(last));
                 lines.add(last.mark() + ", " + last.host() + " | " + slice.describe());
                 yield lines;
             }
-            default -> List.of(line(event));
+            default -> List.of(describe(event));
         };
     }
 
-    private static List<String> hostOutput(RunEvent.Heard event) {
+    private static List<String> hostLines(RunEvent.Heard event) {
         return event.lines().stream()
                 .map(line -> event.mark() + ", " + event.host() + " | " + line)
                 .toList();
     }
 
-    private String line(RunEvent event) {
+    private String describe(RunEvent event) {
         return switch (event) {
             case RunEvent.Proposed(var request, var place, var mirrors) ->
-                proposed(request) + ", in " + place.room() + shownIn(mirrors);
-            case RunEvent.Voted(var vote) -> vote(vote);
+                describeProposal(request) + ", in " + place.room() + describeMirrors(mirrors);
+            case RunEvent.Voted(var vote) -> describeVote(vote);
             case RunEvent.VoteRefused(var person, var account, var refusal) ->
                 (person.isEmpty() ? "somebody unknown" : person) + " (" + account + "): " + refusal.text();
             case RunEvent.VoteLapsed(var person, var account, var why) ->
                 "the vote of " + person + " (" + account + ") does not count any more: " + why;
             case RunEvent.Permitted(var by) -> "permitted by " + String.join(", ", by);
-            case RunEvent.Intended(var mark) -> title(mark) + ": begun";
+            case RunEvent.Intended(var mark) -> stepTitle(mark) + ": begun";
             case RunEvent.Acted(var mark, var notes) ->
-                mark + ": answered with success" + after() + said(String.join("; ", notes));
+                mark + ": answered with success" + durationSuffix() + detailSuffix(String.join("; ", notes));
             case RunEvent.Deferred(var mark, var why, var pause) ->
                 mark + ": not now, nothing was changed: " + why + "; again in " + Amounts.duration(pause);
             case RunEvent.Unknown(var mark, var why) ->
-                mark + ": nobody knows whether it happened" + after() + said(why);
-            case RunEvent.NotDone(var mark, var proof) -> mark + ": it did not happen" + said(proof);
-            case RunEvent.Verified verified -> verified(verified);
+                mark + ": nobody knows whether it happened" + durationSuffix() + detailSuffix(why);
+            case RunEvent.NotDone(var mark, var proof) -> mark + ": it did not happen" + detailSuffix(proof);
+            case RunEvent.Verified verified -> describeVerified(verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
-                mark + ": " + (acted ? "it was done, but could not be confirmed" : "failed") + after() + said(why);
+                mark + ": " + (acted ? "it was done, but could not be confirmed" : "failed") + durationSuffix()
+                        + detailSuffix(why);
             case RunEvent.Repeated(_, var step) ->
-                title(Mark.forward(step)) + ": did not hold any more, begun again";
+                stepTitle(Mark.forward(step)) + ": did not hold any more, begun again";
             case RunEvent.Diagnosed(var findings) ->
                 findings.stream()
                         .map(finding -> finding.code().id() + ": " + finding.summary())
@@ -69,48 +70,48 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
                 mark + ": " + host + " rebooted and is as the plan needs it; its boot id is " + boot;
             case RunEvent.Advanced(var mark, var how) -> mark + ": " + how;
             case RunEvent.NeedsPerson(var why, var choices) ->
-                "needs a person: " + why + said(String.join(" or ", choices));
+                "needs a person: " + why + detailSuffix(String.join(" or ", choices));
             case RunEvent.Heard(var mark, var host, var lines) -> mark + ", " + host + " | " + lines.size() + " lines";
             case RunEvent.Spilled(var last, var slice) -> last.mark() + ", " + last.host() + " | " + slice.describe();
-            case RunEvent.StopAsked(var person, var account) -> who(person, account) + " asked to stop";
-            case RunEvent.Stopped(var left) -> "stopped" + said(left);
-            case RunEvent.Resumed(var person, var account) -> who(person, account) + " resumed it";
-            case RunEvent.RetryAsked(var person, var account) -> who(person, account) + " asked to retry";
+            case RunEvent.StopAsked(var person, var account) -> describePerson(person, account) + " asked to stop";
+            case RunEvent.Stopped(var left) -> "stopped" + detailSuffix(left);
+            case RunEvent.Resumed(var person, var account) -> describePerson(person, account) + " resumed it";
+            case RunEvent.RetryAsked(var person, var account) -> describePerson(person, account) + " asked to retry";
             case RunEvent.AbortAsked(var person, var account) ->
-                who(person, account) + " asked to abort: taking back what can be taken back";
+                describePerson(person, account) + " asked to abort: taking back what can be taken back";
             case RunEvent.Skipped(var mark) -> mark + " skipped, for the same obstacle as the one before";
-            case RunEvent.Parked(var left) -> "the bot went down in good order" + said(left);
-            case RunEvent.Recovered(var where) -> "the bot came back" + said(where);
+            case RunEvent.Parked(var left) -> "the bot went down in good order" + detailSuffix(left);
+            case RunEvent.Recovered(var where) -> "the bot came back" + detailSuffix(where);
             case RunEvent.Closed(var state, var summary) ->
                 (state == RunState.DENIED ? "ended" : state.label()) + " after " + Amounts.duration(total)
-                        + said(summary);
+                        + detailSuffix(summary);
         };
     }
 
     /// Records of older versions have no account there.
-    private static String who(String person, String account) {
+    private static String describePerson(String person, String account) {
         return account.isEmpty() ? person : person + " (" + account + ")";
     }
 
-    private String proposed(Request request) {
+    private String describeProposal(Request request) {
         var ask = plan.ask();
         var accounts = request.origin().accounts();
-        return who(request.asker(), accounts.isEmpty() ? "" : accounts.getFirst()) + " asked for plan "
+        return describePerson(request.asker(), accounts.isEmpty() ? "" : accounts.getFirst()) + " asked for plan "
                 + plan.digest().brief() + " in " + ask.cluster() + ": "
                 + plan.title() + ", " + plan.steps().size() + " steps, "
                 + plan.risk().word()
                 + ask.reason().map(why -> ", because " + why).orElse(", no reason given") + "; "
                 + request.describeNeededVotes()
-                + ", until " + Times.second(request.expires());
+                + ", until " + Timestamps.formatToSecond(request.expires());
     }
 
-    private static String shownIn(List<Place> mirrors) {
+    private static String describeMirrors(List<Place> mirrors) {
         return mirrors.isEmpty()
                 ? ""
                 : ", shown in " + mirrors.stream().map(Place::room).collect(Collectors.joining(", ")) + " too";
     }
 
-    private static String vote(Vote vote) {
+    private static String describeVote(Vote vote) {
         return switch (vote) {
             case Vote.Yes(var person, var account, var digest, _, var reason, var named) ->
                 person + " (" + account + ") approved " + digest.brief()
@@ -121,28 +122,28 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
         };
     }
 
-    private String verified(RunEvent.Verified event) {
-        return title(event.mark()) + ": " + (event.already() ? "already so" : "proven" + after()) + said(event.proof())
-                + evidence(event);
+    private String describeVerified(RunEvent.Verified event) {
+        return stepTitle(event.mark()) + ": " + (event.already() ? "already so" : "proven" + durationSuffix())
+                + detailSuffix(event.proof()) + describeEvidence(event);
     }
 
     /// The bracketed evidence at the end of a verified step's line.
-    static String evidence(RunEvent.Verified event) {
+    static String describeEvidence(RunEvent.Verified event) {
         return " [" + event.evidence().source() + " at "
-                + Times.milli(event.evidence().at()) + " in "
+                + Timestamps.formatToMilli(event.evidence().at()) + " in "
                 + Amounts.duration(event.evidence().took()) + "; "
                 + event.quorum().words() + "]";
     }
 
-    private String title(Mark mark) {
+    private String stepTitle(Mark mark) {
         return mark + " (" + plan.step(mark.step()).title() + ")";
     }
 
-    private String after() {
+    private String durationSuffix() {
         return took.map(time -> " after " + Amounts.duration(time)).orElse("");
     }
 
-    private static String said(String text) {
+    private static String detailSuffix(String text) {
         return text.isEmpty() ? "" : ": " + text;
     }
 }

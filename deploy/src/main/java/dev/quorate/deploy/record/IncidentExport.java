@@ -13,45 +13,45 @@ import java.util.function.UnaryOperator;
 /// The post-mortem of a whole incident: its facts, its timeline, what the rooms read, and then each of its plans.
 public final class IncidentExport {
     private final IncidentHistory history;
-    private final Markup markup;
+    private final ExportMarkup markup;
 
-    IncidentExport(IncidentHistory history, UnaryOperator<String> veil) {
+    IncidentExport(IncidentHistory history, UnaryOperator<String> redactor) {
         this.history = history;
-        markup = new Markup(veil);
+        markup = new ExportMarkup(redactor);
     }
 
-    public static List<String> markdown(SqlJournal journal, IncidentId id) {
+    public static List<String> toMarkdown(SqlJournal journal, IncidentId id) {
         var export = of(journal, id);
-        var lines = new ArrayList<>(export.markdown("#"));
-        for (var run : export.runs(journal)) {
+        var lines = new ArrayList<>(export.toMarkdown("#"));
+        for (var run : export.readRunExports(journal)) {
             lines.add("");
-            lines.addAll(run.markdown("##"));
+            lines.addAll(run.toMarkdown("##"));
         }
         return lines;
     }
 
-    public static List<String> html(SqlJournal journal, IncidentId id) {
+    public static List<String> toHtml(SqlJournal journal, IncidentId id) {
         var export = of(journal, id);
-        var body = new ArrayList<>(export.html(1));
-        export.runs(journal).forEach(run -> body.addAll(run.html(2)));
-        return Markup.page(export.history.name(), body);
+        var body = new ArrayList<>(export.toHtml(1));
+        export.readRunExports(journal).forEach(run -> body.addAll(run.toHtml(2)));
+        return ExportMarkup.htmlPage(export.history.title(), body);
     }
 
     /// Returns the input for `quorate record verify FILE`: the incident's events as stored, and an export of each
     /// plan.
-    public static List<String> json(SqlJournal journal, IncidentId id) {
+    public static List<String> toJson(SqlJournal journal, IncidentId id) {
         var asRun = new RunId(id.value());
         IncidentHistory history;
         try {
             history = IncidentHistory.read(id, journal.incidents(), journal);
         } catch (StoreException e) {
-            return List.of(RunExport.asStored(journal, asRun, e).toPrettyString());
+            return List.of(RunExport.unreadableRunToJson(journal, asRun, e).toPrettyString());
         }
         var state = history.incident().isOpen() ? "open" : "over";
-        var json = RunExport.json(asRun, "", state, journal.sealed(asRun), history.lines())
-                .put("format", RecordFile.INCIDENT_FORMAT);
+        var json = RunExport.toJson(asRun, "", state, journal.sealed(asRun), history.toLines())
+                .put("format", ExportVerifier.INCIDENT_FORMAT);
         var plans = json.putArray("plans");
-        history.incident().plans().forEach(plan -> plans.add(RunExport.json(journal, plan.run())));
+        history.incident().plans().forEach(plan -> plans.add(RunExport.toJson(journal, plan.run())));
         return List.of(json.toPrettyString());
     }
 
@@ -59,44 +59,47 @@ public final class IncidentExport {
         return new IncidentExport(IncidentHistory.read(id, journal.incidents(), journal), UnaryOperator.identity());
     }
 
-    private List<RunExport> runs(SqlJournal journal) {
+    private List<RunExport> readRunExports(SqlJournal journal) {
         return history.runs().stream()
                 .map(run -> new RunExport(run, journal.sealed(run.getFirst().run())))
                 .toList();
     }
 
     /// The incident without the details of its plans. `heading` is the mark of its first heading.
-    List<String> markdown(String heading) {
-        var lines = new ArrayList<>(List.of(heading + " " + TextEscaper.escapeLabel(history.name()), ""));
+    List<String> toMarkdown(String heading) {
+        var lines = new ArrayList<>(List.of(heading + " " + TextEscaper.escapeLabel(history.title()), ""));
         lines.addAll(markup.factsAsMarkdown(history.summary().facts()));
         lines.addAll(List.of("", heading + "# Timeline", ""));
         history.timeline()
-                .forEach(moment -> lines.add("- " + Times.second(moment.at()) + " " + markup.code(moment.text())));
+                .forEach(timelineEntry -> lines.add("- " + Timestamps.formatToSecond(timelineEntry.at()) + " "
+                        + markup.codeSpan(timelineEntry.text())));
         lines.addAll(List.of("", "<details><summary>What the rooms read</summary>", ""));
-        messages().forEach(line -> lines.add("    " + line));
+        postedMessages().forEach(line -> lines.add("    " + line));
         lines.addAll(List.of("", "</details>"));
         return lines;
     }
 
-    /// Like `markdown`. `level` is that of its first heading.
-    List<String> html(int level) {
-        var lines = new ArrayList<>(List.of(Markup.heading(level, history.name()) + "<dl>"));
+    /// Like `toMarkdown`. `level` is that of its first heading.
+    List<String> toHtml(int level) {
+        var lines = new ArrayList<>(List.of(ExportMarkup.htmlHeading(level, history.title()) + "<dl>"));
         lines.addAll(markup.factsAsHtml(history.summary().facts()));
-        lines.add("</dl>" + Markup.heading(level + 1, "Timeline") + "<table><tr><th>UTC</th><th>What</th></tr>");
+        lines.add("</dl>" + ExportMarkup.htmlHeading(level + 1, "Timeline")
+                + "<table><tr><th>UTC</th><th>What</th></tr>");
         history.timeline()
-                .forEach(moment -> lines.add("<tr><td>" + Times.second(moment.at()) + "</td><td>"
-                        + markup.html(moment.text()) + "</td></tr>"));
+                .forEach(timelineEntry -> lines.add("<tr><td>" + Timestamps.formatToSecond(timelineEntry.at())
+                        + "</td><td>" + markup.htmlText(timelineEntry.text()) + "</td></tr>"));
         lines.add("</table><details><summary>What the rooms read</summary>");
-        lines.addAll(Markup.preformatted(messages()));
+        lines.addAll(ExportMarkup.preformatted(postedMessages()));
         lines.add("</details>");
         return lines;
     }
 
-    private List<String> messages() {
+    private List<String> postedMessages() {
         var lines = new ArrayList<String>();
-        for (var told : history.incident().eventsOf(IncidentEvent.Diagnosed.class)) {
-            lines.add(Times.second(told.at()));
-            told.event()
+        for (var diagnosed : history.incident().eventsOf(IncidentEvent.Diagnosed.class)) {
+            lines.add(Timestamps.formatToSecond(diagnosed.at()));
+            diagnosed
+                    .event()
                     .text()
                     .lines()
                     .map(markup.redactor())

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
 
     /// `event` is the name of its kind.
-    record Moment(Instant at, String event, String text) {}
+    record TimelineEntry(Instant at, String event, String text) {}
 
     public IncidentHistory {
         runs = List.copyOf(runs);
@@ -36,12 +36,12 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
         return new IncidentHistory(
                 incident,
                 incident.plans().stream()
-                        .map(plan -> entries(plan, auditRecord))
+                        .map(plan -> readEntries(plan, auditRecord))
                         .filter(entries -> !entries.isEmpty())
                         .toList());
     }
 
-    private static List<RunEntry> entries(IncidentEvent.PlanAsked plan, AuditRecord auditRecord) {
+    private static List<RunEntry> readEntries(IncidentEvent.PlanAsked plan, AuditRecord auditRecord) {
         try {
             return auditRecord.entries(plan.run());
         } catch (AuditRecord.StoreException _) {
@@ -54,28 +54,28 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
     }
 
     /// Such as `Incident 4c1d9e07 on prod`.
-    String name() {
+    String title() {
         var cluster = incident.opened().cluster();
         return "Incident " + incident.id().shortId() + (cluster.isEmpty() ? "" : " on " + cluster);
     }
 
-    List<Moment> timeline() {
+    List<TimelineEntry> timeline() {
         var read = runs.stream().map(run -> run.getFirst().run()).toList();
         var own = incident.entries().stream()
                 .filter(entry -> !(entry.event() instanceof IncidentEvent.PlanAsked plan && read.contains(plan.run())))
-                .map(entry -> new Moment(
+                .map(entry -> new TimelineEntry(
                         entry.at(), entry.event().getClass().getSimpleName(), IncidentSummary.describeEntry(entry)));
-        return Stream.concat(own, runs.stream().flatMap(IncidentHistory::decisions))
-                .sorted(Comparator.comparing(Moment::at))
+        return Stream.concat(own, runs.stream().flatMap(IncidentHistory::listDecisions))
+                .sorted(Comparator.comparing(TimelineEntry::at))
                 .toList();
     }
 
     /// The steps and the hosts' output stay in the run's own part.
-    private static Stream<Moment> decisions(List<RunEntry> run) {
+    private static Stream<TimelineEntry> listDecisions(List<RunEntry> run) {
         var plan = RunProgress.of(run.subList(0, 1)).digest().brief();
-        return RunHistory.of(run).told().stream()
+        return RunHistory.of(run).linesForPage().stream()
                 .filter(told -> !RunHistory.isAboutStep(told.entry().event()))
-                .map(told -> new Moment(
+                .map(told -> new TimelineEntry(
                         told.entry().at(),
                         told.entry().event().getClass().getSimpleName(),
                         (told.entry().event() instanceof RunEvent.Proposed ? "" : "Plan " + plan + ": ")
@@ -83,22 +83,25 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
     }
 
     /// The facts, then one line for each moment.
-    public List<String> lines() {
+    public List<String> toLines() {
         var lines = new ArrayList<>(List.of(incident.id() + " - " + summary().describeState()));
         summary().facts().forEach((name, text) -> lines.add(name + ": " + TextEscaper.escapeLine(text)));
         lines.add("");
-        timeline().forEach(moment -> lines.add(Times.milli(moment.at()) + "  " + moment.text()));
+        timeline()
+                .forEach(timelineEntry ->
+                        lines.add(Timestamps.formatToMilli(timelineEntry.at()) + "  " + timelineEntry.text()));
         return lines;
     }
 
-    public List<ObjectNode> json() {
+    public List<ObjectNode> toJson() {
         return timeline().stream()
-                .map(moment -> json(incident, moment.at(), moment.text()).put("event", moment.event()))
+                .map(timelineEntry -> toJson(incident, timelineEntry.at(), timelineEntry.text())
+                        .put("event", timelineEntry.event()))
                 .toList();
     }
 
     /// The fields that each line of `--json` has.
-    static ObjectNode json(Incident incident, Instant at, String text) {
+    static ObjectNode toJson(Incident incident, Instant at, String text) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("at", at.toString())

@@ -28,19 +28,19 @@ public final class IncidentList {
                     break;
                 }
                 if (filter.cluster().stream().allMatch(incident.opened().cluster()::equalsIgnoreCase)) {
-                    rows.add(row(incident));
+                    rows.add(toRow(incident));
                 }
             } catch (StoreException e) {
-                rows.add(unreadable(id, String.valueOf(e.getMessage())));
+                rows.add(unreadableRow(id, String.valueOf(e.getMessage())));
             }
         }
     }
 
-    private static RunList.Row row(Incident incident) {
+    private static RunList.Row toRow(Incident incident) {
         var opened = incident.opened();
         var owner = incident.owner().map(ack -> ack.event().person());
         var cause = incident.cause().orElseGet(incident::title);
-        var json = IncidentHistory.json(incident, opened.since(), incident.title())
+        var json = IncidentHistory.toJson(incident, opened.since(), incident.title())
                 .put("cause", incident.cause().orElse(null))
                 .put("person", owner.orElse(null))
                 .put("ended", incident.end().map(end -> end.since().toString()).orElse(null));
@@ -49,7 +49,7 @@ public final class IncidentList {
         var state = json.path("state").asText();
         return new RunList.Row(
                 Stream.of(
-                                Times.second(opened.since()),
+                                Timestamps.formatToSecond(opened.since()),
                                 incident.id().value(),
                                 opened.cluster(),
                                 state,
@@ -60,21 +60,21 @@ public final class IncidentList {
                 json);
     }
 
-    private static RunList.Row unreadable(IncidentId id, String why) {
-        var row = RunList.unreadable(id.value(), why);
+    private static RunList.Row unreadableRow(IncidentId id, String why) {
+        var row = RunList.unreadableRow(id.value(), why);
         row.json().put("kind", "incident").putNull("run").put("incident", id.value());
         return row;
     }
 
     /// Empty if there is no incident. Otherwise it begins with an empty line, since it follows the list of runs.
-    public List<String> lines() {
+    public List<String> toLines() {
         return rows.isEmpty()
                 ? List.of()
-                : Stream.concat(Stream.of(""), RunList.table(HEADINGS, rows).stream())
+                : Stream.concat(Stream.of(""), RunList.formatTable(HEADINGS, rows).stream())
                         .toList();
     }
 
-    public List<ObjectNode> json() {
+    public List<ObjectNode> toJson() {
         return rows.stream().map(RunList.Row::json).toList();
     }
 }

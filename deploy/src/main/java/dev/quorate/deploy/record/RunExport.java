@@ -27,12 +27,12 @@ import org.slf4j.LoggerFactory;
 public final class RunExport {
     private static final Logger LOG = LoggerFactory.getLogger(RunExport.class);
 
-    private final RunHistory story;
+    private final RunHistory history;
     private final RunProgress last;
     private final List<RunEntry> entries;
     private final List<SealedEvent> sealed;
-    private final UnaryOperator<String> veil;
-    private final Markup markup;
+    private final UnaryOperator<String> redactor;
+    private final ExportMarkup markup;
     private final List<IncidentExport> incidents = new ArrayList<>();
 
     /// Both lists must hold all events of one run.
@@ -41,10 +41,10 @@ public final class RunExport {
     }
 
     /// For Markdown and HTML, `sealed` may be empty, and texts are redacted.
-    RunExport(List<RunEntry> entries, List<SealedEvent> sealed, UnaryOperator<String> veil) {
-        this.veil = veil;
-        markup = new Markup(veil);
-        this.story = RunHistory.of(entries);
+    RunExport(List<RunEntry> entries, List<SealedEvent> sealed, UnaryOperator<String> redactor) {
+        this.redactor = redactor;
+        markup = new ExportMarkup(redactor);
+        this.history = RunHistory.of(entries);
         this.entries = List.copyOf(entries);
         this.last = RunProgress.of(entries);
         this.sealed = List.copyOf(sealed);
@@ -54,7 +54,7 @@ public final class RunExport {
     public RunExport withIncidents(IncidentRecord recorded, AuditRecord auditRecord) {
         for (var id : recorded.openDuring(last.run())) {
             try {
-                incidents.add(new IncidentExport(IncidentHistory.read(id, recorded, auditRecord), veil));
+                incidents.add(new IncidentExport(IncidentHistory.read(id, recorded, auditRecord), redactor));
             } catch (StoreException e) {
                 LOG.warn("{} is left out of the export: {}", id, e.getMessage());
             }
@@ -63,32 +63,32 @@ public final class RunExport {
     }
 
     /// Returns the input for `quorate record verify FILE`: every event as stored, with position, hashes and text.
-    ObjectNode json() {
-        return json(last.run(), last.digest().hex(), last.state().label(), sealed, story.lines());
+    ObjectNode toJson() {
+        return toJson(last.run(), last.digest().hex(), last.state().label(), sealed, history.toLines());
     }
 
     /// Like `json`. For a run that this version cannot read, it has the reason instead of the text.
-    public static ObjectNode json(SqlJournal journal, RunId run) {
+    public static ObjectNode toJson(SqlJournal journal, RunId run) {
         try {
-            return new RunExport(journal.entries(run), journal.sealed(run)).json();
+            return new RunExport(journal.entries(run), journal.sealed(run)).toJson();
         } catch (StoreException e) {
-            return asStored(journal, run, e);
+            return unreadableRunToJson(journal, run, e);
         }
     }
 
-    static ObjectNode asStored(SqlJournal journal, RunId run, StoreException unreadable) {
+    static ObjectNode unreadableRunToJson(SqlJournal journal, RunId run, StoreException unreadable) {
         var sealed = journal.sealed(run);
         if (sealed.isEmpty()) {
             throw unreadable;
         }
-        return json(run, "", RunList.UNREADABLE, sealed, List.of(String.valueOf(unreadable.getMessage())));
+        return toJson(run, "", RunList.UNREADABLE, sealed, List.of(String.valueOf(unreadable.getMessage())));
     }
 
-    static ObjectNode json(RunId run, String plan, String state, List<SealedEvent> sealed, List<String> text) {
+    static ObjectNode toJson(RunId run, String plan, String state, List<SealedEvent> sealed, List<String> text) {
         var end = sealed.getLast();
         var json = JsonNodeFactory.instance
                 .objectNode()
-                .put("format", RecordFile.FORMAT)
+                .put("format", ExportVerifier.FORMAT)
                 .put("run", run.value())
                 .put("plan", plan)
                 .put("state", state);
@@ -110,40 +110,40 @@ public final class RunExport {
     }
 
     /// Puts text from others into code spans and blocks, where Markdown syntax has no effect.
-    public List<String> markdown() {
-        return markdown("#");
+    public List<String> toMarkdown() {
+        return toMarkdown("#");
     }
 
     /// `heading` is the mark of its first heading.
-    List<String> markdown(String heading) {
+    List<String> toMarkdown(String heading) {
         var section = heading + "# ";
-        var lines = new ArrayList<>(List.of(heading + " Run " + last.run(), "", markup.code(title()), ""));
+        var lines = new ArrayList<>(List.of(heading + " Run " + last.run(), "", markup.codeSpan(title()), ""));
         lines.addAll(markup.factsAsMarkdown(new RunSummary(last).facts()));
         for (var incident : incidents) {
             lines.add("");
-            lines.addAll(incident.markdown(heading + "#"));
+            lines.addAll(incident.toMarkdown(heading + "#"));
         }
         lines.addAll(List.of("", section + "Phases (UTC)", ""));
-        Phase.of(entries, last.request().plan())
-                .forEach(phase ->
-                        lines.add("- " + phase.clock() + ", " + phase.seconds() + ": " + markup.code(phase.what())));
+        RunPhase.of(entries, last.request().plan())
+                .forEach(phase -> lines.add("- " + phase.formatStart() + ", " + phase.formatSeconds() + ": "
+                        + markup.codeSpan(phase.what())));
         var picture = QuorumPicture.of(entries);
         lines.addAll(List.of(
                 "",
                 section + "Quorum",
                 "",
-                "![The quorum through the run](" + embedded(picture) + ")",
+                "![The quorum through the run](" + toDataUrl(picture) + ")",
                 "",
-                markup.code(picture.altText()),
+                markup.codeSpan(picture.altText()),
                 "",
                 section + "The plan",
                 ""));
-        plan().forEach(line -> lines.add("    " + line));
+        planLines().forEach(line -> lines.add("    " + line));
         lines.addAll(List.of(
                 "", section + "What happened", "", "<details><summary>Every event, and the journal</summary>", ""));
-        events().forEach(line -> lines.add("    " + line));
+        eventLines().forEach(line -> lines.add("    " + line));
         lines.addAll(List.of("", "</details>", "", section + "Record", ""));
-        facts().forEach(fact -> lines.add("- " + fact));
+        recordFacts().forEach(fact -> lines.add("- " + fact));
         return lines;
     }
 
@@ -151,42 +151,43 @@ public final class RunExport {
         return last.request().plan().title() + ": " + last.stateLabel();
     }
 
-    private static String embedded(PngImage picture) {
+    private static String toDataUrl(PngImage picture) {
         return "data:image/png;base64," + Base64.getEncoder().encodeToString(picture.png());
     }
 
     /// Returns one self-contained page that loads nothing and runs no script.
-    public List<String> html() {
-        return Markup.page("Run " + last.run(), html(1));
+    public List<String> toHtml() {
+        return ExportMarkup.htmlPage("Run " + last.run(), toHtml(1));
     }
 
     /// The page's body. `level` is that of its first heading.
-    List<String> html(int level) {
+    List<String> toHtml(int level) {
         var lines = new ArrayList<>(List.of(
-                Markup.heading(level, veil.apply(title())),
-                "<p>" + Times.second(story.first().at()) + "</p><dl>"));
+                ExportMarkup.htmlHeading(level, redactor.apply(title())),
+                "<p>" + Timestamps.formatToSecond(history.firstEntry().at()) + "</p><dl>"));
         lines.addAll(markup.factsAsHtml(new RunSummary(last).facts()));
         lines.add("</dl>");
-        incidents.forEach(incident -> lines.addAll(incident.html(level + 1)));
-        lines.add(Markup.heading(level + 1, "Phases") + "<table><tr><th>UTC</th><th>Took</th><th>What</th></tr>");
-        Phase.of(entries, last.request().plan())
-                .forEach(phase -> lines.add("<tr><td>" + phase.clock() + "</td><td>" + phase.seconds() + "</td><td>"
-                        + Markup.escaped(veil.apply(phase.what())) + "</td></tr>"));
+        incidents.forEach(incident -> lines.addAll(incident.toHtml(level + 1)));
+        lines.add(ExportMarkup.htmlHeading(level + 1, "Phases")
+                + "<table><tr><th>UTC</th><th>Took</th><th>What</th></tr>");
+        RunPhase.of(entries, last.request().plan())
+                .forEach(phase -> lines.add("<tr><td>" + phase.formatStart() + "</td><td>" + phase.formatSeconds()
+                        + "</td><td>" + ExportMarkup.escapeHtml(redactor.apply(phase.what())) + "</td></tr>"));
         var picture = QuorumPicture.of(entries);
-        lines.add("</table>" + Markup.heading(level + 1, "Quorum") + "<figure><img alt=\""
-                + Markup.escaped(picture.altText()) + "\" src=\"" + embedded(picture) + "\"></figure>");
+        lines.add("</table>" + ExportMarkup.htmlHeading(level + 1, "Quorum") + "<figure><img alt=\""
+                + ExportMarkup.escapeHtml(picture.altText()) + "\" src=\"" + toDataUrl(picture) + "\"></figure>");
         lines.add("<details><summary>The plan</summary>");
-        lines.addAll(Markup.preformatted(plan()));
+        lines.addAll(ExportMarkup.preformatted(planLines()));
         lines.add("</details><details><summary>What happened: every event, and the journal</summary>");
-        lines.addAll(Markup.preformatted(events()));
-        lines.add("</details>" + Markup.heading(level + 1, "Run " + last.run()) + "<ul>");
-        facts().forEach(fact -> lines.add("<li>" + Markup.escaped(fact) + "</li>"));
+        lines.addAll(ExportMarkup.preformatted(eventLines()));
+        lines.add("</details>" + ExportMarkup.htmlHeading(level + 1, "Run " + last.run()) + "<ul>");
+        recordFacts().forEach(fact -> lines.add("<li>" + ExportMarkup.escapeHtml(fact) + "</li>"));
         lines.add("</ul>");
         return lines;
     }
 
-    private List<String> facts() {
-        var asked = (RunEvent.Proposed) story.first().event();
+    private List<String> recordFacts() {
+        var asked = (RunEvent.Proposed) history.firstEntry().event();
         var facts = new ArrayList<>(List.of(
                 "State: " + last.stateLabel(),
                 "Plan: " + last.digest().hex(),
@@ -194,7 +195,7 @@ public final class RunExport {
                         + last.request().plan().clusterId(),
                 "Asked by " + TextEscaper.escapeLabel(last.request().asker()) + " in "
                         + TextEscaper.escapeLabel(asked.place().room()) + " at "
-                        + Times.milli(story.first().at())));
+                        + Timestamps.formatToMilli(history.firstEntry().at())));
         if (!sealed.isEmpty()) {
             var end = sealed.getLast();
             facts.add("Record: " + sealed.size() + " events at positions "
@@ -203,12 +204,12 @@ public final class RunExport {
         return facts;
     }
 
-    private List<String> plan() {
+    private List<String> planLines() {
         var card = PlanPlainText.of(last.request().plan());
-        return card.lines().map(veil).map(TextEscaper::escapeLine).toList();
+        return card.lines().map(redactor).map(TextEscaper::escapeLine).toList();
     }
 
-    private List<String> events() {
-        return story.eventLines().stream().map(veil).toList();
+    private List<String> eventLines() {
+        return history.eventLines().stream().map(redactor).toList();
     }
 }

@@ -22,14 +22,14 @@ import java.util.Optional;
 /// Everything that happened in one run, in order: each event with its time, in words, or as JSON.
 public final class RunHistory {
     /// An event with the run's progress after it, and its lines of text.
-    private record Told(RunEntry entry, RunProgress now, List<String> lines) {}
+    private record DescribedEvent(RunEntry entry, RunProgress now, List<String> lines) {}
 
-    private final List<Told> told;
+    private final List<DescribedEvent> events;
     private final Plan plan;
 
-    private RunHistory(Plan plan, List<Told> told) {
+    private RunHistory(Plan plan, List<DescribedEvent> events) {
         this.plan = plan;
-        this.told = told;
+        this.events = events;
     }
 
     /// `entries` must be all entries of one run, starting with its proposal.
@@ -38,29 +38,29 @@ public final class RunHistory {
         var plan = progress.request().plan();
         var begun = new HashMap<Mark, Instant>();
         var since = entries.getFirst().at();
-        var told = new ArrayList<Told>();
+        var events = new ArrayList<DescribedEvent>();
         for (var entry : entries) {
-            progress = told.isEmpty() ? progress : progress.withEntry(entry);
+            progress = events.isEmpty() ? progress : progress.withEntry(entry);
             since = entry.event() instanceof RunEvent.Permitted ? entry.at() : since;
-            var text = new EventText(plan, took(entry, begun), Duration.between(since, entry.at()));
-            told.add(new Told(entry, progress, text.lines(entry.event())));
+            var text = new EventText(plan, timeSinceStepStart(entry, begun), Duration.between(since, entry.at()));
+            events.add(new DescribedEvent(entry, progress, text.lines(entry.event())));
         }
-        return new RunHistory(plan, told);
+        return new RunHistory(plan, events);
     }
 
     /// Returns the time since the step started. If it was restarted, the last start counts.
-    private static Optional<Duration> took(RunEntry entry, Map<Mark, Instant> begun) {
+    private static Optional<Duration> timeSinceStepStart(RunEntry entry, Map<Mark, Instant> begun) {
         if (entry.event() instanceof RunEvent.Intended(var mark)) {
             begun.put(mark, entry.at());
         }
-        return mark(entry.event())
+        return findStep(entry.event())
                 .flatMap(mark -> Optional.ofNullable(begun.get(mark)))
                 .map(from -> Duration.between(from, entry.at()));
     }
 
     /// The plan as it was approved, then one line for each event.
-    public List<String> lines() {
-        var last = told.getLast();
+    public List<String> toLines() {
+        var last = events.getLast();
         var lines = new ArrayList<String>();
         lines.add("run " + last.entry().run() + " - " + plan.title() + " in "
                 + plan.ask().cluster() + " - " + last.now().stateLabel());
@@ -73,51 +73,51 @@ public final class RunHistory {
 
     /// What happened, without the plan.
     List<String> eventLines() {
-        return told.stream()
+        return events.stream()
                 .flatMap(event ->
-                        event.lines().stream().map(line -> stamp(event.entry()) + TextEscaper.escapeLine(line)))
+                        event.lines().stream().map(line -> linePrefix(event.entry()) + TextEscaper.escapeLine(line)))
                 .toList();
     }
 
     /// For the web page, without the bracketed evidence of each verified step, which its timeline shows.
-    List<RunTexts.Told> told() {
-        return told.stream()
+    List<RunTexts.Told> linesForPage() {
+        return events.stream()
                 .flatMap(event -> event.lines().stream()
                         .map(line -> new RunTexts.Told(
                                 event.entry(),
                                 event.entry().event() instanceof RunEvent.Verified proof
-                                        ? line.replace(EventText.evidence(proof), "")
+                                        ? line.replace(EventText.describeEvidence(proof), "")
                                         : line)))
                 .toList();
     }
 
-    RunEntry first() {
-        return told.getFirst().entry();
+    RunEntry firstEntry() {
+        return events.getFirst().entry();
     }
 
     /// Leaves out the unit settings that the plan holds, because they include passwords (docs/reference/hosts.md).
-    public List<ObjectNode> json() {
-        return told.stream()
-                .flatMap(event -> event.lines().stream().map(line -> json(event, line)))
+    public List<ObjectNode> toJson() {
+        return events.stream()
+                .flatMap(event -> event.lines().stream().map(line -> toJson(event, line)))
                 .toList();
     }
 
-    private static String stamp(RunEntry entry) {
-        return String.format(Locale.ROOT, "%4d  %s  ", entry.sequence(), Times.milli(entry.at()));
+    private static String linePrefix(RunEntry entry) {
+        return String.format(Locale.ROOT, "%4d  %s  ", entry.sequence(), Timestamps.formatToMilli(entry.at()));
     }
 
-    private ObjectNode json(Told event, String line) {
+    private ObjectNode toJson(DescribedEvent event, String line) {
         var place = event.now().place();
         var entry = event.entry();
         var json = JsonNodeFactory.instance
                 .objectNode()
                 .put("at", entry.at().toString())
-                .put("kind", kind(entry.event()))
+                .put("kind", eventKind(entry.event()))
                 .put("room", place.room())
                 .put("thread", place.thread())
                 .put("plan", plan.digest().brief())
                 .put("run", entry.run().value())
-                .put("step", mark(entry.event()).map(Mark::step).orElse(null))
+                .put("step", findStep(entry.event()).map(Mark::step).orElse(null))
                 .put("state", event.now().state().label())
                 .put("text", line)
                 .put("sequence", entry.sequence())
@@ -131,10 +131,10 @@ public final class RunHistory {
     }
 
     static boolean isAboutStep(RunEvent event) {
-        return mark(event).isPresent();
+        return findStep(event).isPresent();
     }
 
-    private static String kind(RunEvent event) {
+    private static String eventKind(RunEvent event) {
         return switch (event) {
             case RunEvent.Proposed _ -> "plan";
             case RunEvent.Voted _, RunEvent.VoteRefused _, RunEvent.VoteLapsed _ -> "vote";
@@ -165,7 +165,7 @@ public final class RunHistory {
     }
 
     /// The step that an event is about.
-    private static Optional<Mark> mark(RunEvent event) {
+    private static Optional<Mark> findStep(RunEvent event) {
         return switch (event) {
             case RunEvent.Intended(var mark) -> Optional.of(mark);
             case RunEvent.Acted(var mark, _) -> Optional.of(mark);

@@ -53,15 +53,15 @@ public final class RunList {
     }
 
     private static Optional<Row> rowSince(Instant since, RunHeading one, AuditRecord auditRecord) {
-        var time = time(one);
+        var time = parseTime(one);
         return time.filter(since::isAfter).isPresent()
                 ? Optional.empty()
-                : Optional.of(time.flatMap(
-                                at -> one.end().filter(RunList::isPlain).map(end -> row(one, at, end, end.state())))
-                        .orElseGet(() -> row(auditRecord, one.run())));
+                : Optional.of(time.flatMap(at ->
+                                one.end().filter(RunList::isUnambiguous).map(end -> toRow(one, at, end, end.state())))
+                        .orElseGet(() -> toRow(auditRecord, one.run())));
     }
 
-    private static Optional<Instant> time(RunHeading heading) {
+    private static Optional<Instant> parseTime(RunHeading heading) {
         try {
             return Optional.of(Instant.parse(heading.at()));
         } catch (DateTimeParseException _) {
@@ -70,20 +70,20 @@ public final class RunList {
     }
 
     /// Lists a damaged run, or one from a newer version, as unreadable, so that it does not hide the others.
-    private static Row row(AuditRecord auditRecord, RunId run) {
+    private static Row toRow(AuditRecord auditRecord, RunId run) {
         try {
             var entries = auditRecord.entries(run);
-            return entries.isEmpty() ? unreadable(run.value(), "it has no events") : row(entries);
+            return entries.isEmpty() ? unreadableRow(run.value(), "it has no events") : toRow(entries);
         } catch (StoreException e) {
-            return unreadable(run.value(), String.valueOf(e.getMessage()));
+            return unreadableRow(run.value(), String.valueOf(e.getMessage()));
         }
     }
 
-    private static Row row(List<RunEntry> entries) {
+    private static Row toRow(List<RunEntry> entries) {
         var run = RunProgress.of(entries);
         var at = entries.getFirst().at();
         var plan = run.request().plan();
-        return row(
+        return toRow(
                 new RunHeading(
                         run.run(),
                         at.toString(),
@@ -98,17 +98,23 @@ public final class RunList {
     }
 
     /// A plan that was withdrawn is stored as denied. Only its votes tell the two apart.
-    private static boolean isPlain(RunHeading.End end) {
+    private static boolean isUnambiguous(RunHeading.End end) {
         return !end.state().equals(RunState.DENIED.label());
     }
 
     /// `word` is the state as people read it.
-    private static Row row(RunHeading one, Instant at, RunHeading.End end, String word) {
+    private static Row toRow(RunHeading one, Instant at, RunHeading.End end, String word) {
         return new Row(
-                Stream.of(Times.second(at), one.run().value(), one.cluster(), word, end.asker(), end.title())
+                Stream.of(
+                                Timestamps.formatToSecond(at),
+                                one.run().value(),
+                                one.cluster(),
+                                word,
+                                end.asker(),
+                                end.title())
                         .map(TextEscaper::escapeLine)
                         .toList(),
-                json(one.run().value(), end.state(), end.title())
+                toJson(one.run().value(), end.state(), end.title())
                         .put("at", one.at())
                         .put("room", one.place().room())
                         .put("thread", one.place().thread())
@@ -120,12 +126,12 @@ public final class RunList {
                         .put("person", end.asker()));
     }
 
-    static Row unreadable(String run, String why) {
-        return new Row(List.of("", run, "", UNREADABLE, "", TextEscaper.escapeLine(why)), json(run, UNREADABLE, why));
+    static Row unreadableRow(String run, String why) {
+        return new Row(List.of("", run, "", UNREADABLE, "", TextEscaper.escapeLine(why)), toJson(run, UNREADABLE, why));
     }
 
     /// Unknown fields of a run are null.
-    private static ObjectNode json(String run, String state, String text) {
+    private static ObjectNode toJson(String run, String state, String text) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .putNull("at")
@@ -141,14 +147,14 @@ public final class RunList {
                 .putNull("person");
     }
 
-    public List<String> lines() {
+    public List<String> toLines() {
         if (rows.isEmpty()) {
             return List.of(anyOnRecord ? "no run matches --since and --cluster" : "no runs on record yet");
         }
-        return table(HEADINGS, rows);
+        return formatTable(HEADINGS, rows);
     }
 
-    static List<String> table(List<String> headings, List<Row> rows) {
+    static List<String> formatTable(List<String> headings, List<Row> rows) {
         var table = new ArrayList<List<String>>();
         table.add(headings);
         rows.forEach(row -> table.add(row.cells()));
@@ -158,14 +164,14 @@ public final class RunList {
                         .max()
                         .orElse(0))
                 .toArray();
-        return table.stream().map(cells -> padded(cells, widths)).toList();
+        return table.stream().map(cells -> padCells(cells, widths)).toList();
     }
 
-    public List<ObjectNode> json() {
+    public List<ObjectNode> toJson() {
         return rows.stream().map(Row::json).toList();
     }
 
-    private static String padded(List<String> cells, int[] widths) {
+    private static String padCells(List<String> cells, int[] widths) {
         var line = new StringBuilder();
         for (var column = 0; column < cells.size(); column++) {
             line.append(cells.get(column));

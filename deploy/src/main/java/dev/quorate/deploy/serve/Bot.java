@@ -22,7 +22,7 @@ import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.deploy.config.StoreSettings;
-import dev.quorate.deploy.record.PageTexts;
+import dev.quorate.deploy.record.PageRunTexts;
 import dev.quorate.deploy.store.LostEvents;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
@@ -199,7 +199,7 @@ final class Bot {
                 new Site.Sources(
                         engine.watch(),
                         store.journal(),
-                        new PageTexts(store.journal().store()),
+                        new PageRunTexts(store.journal().store()),
                         access.redaction(),
                         clock),
                 web.sessions(clock));

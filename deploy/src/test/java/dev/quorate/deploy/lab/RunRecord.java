@@ -67,7 +67,7 @@ final class RunRecord implements AutoCloseable {
     /// Returns the record as `quorate record show` prints it, without host output, for test failure messages.
     @Override
     public String toString() {
-        return RunHistory.of(entries()).lines().stream()
+        return RunHistory.of(entries()).toLines().stream()
                 .filter(line -> !line.contains(" | "))
                 .collect(Collectors.joining("\n"));
     }

@@ -33,7 +33,7 @@ import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.deploy.forgery.HeldCluster;
-import dev.quorate.deploy.record.PageTexts;
+import dev.quorate.deploy.record.PageRunTexts;
 import dev.quorate.http.HttpListener;
 import dev.quorate.http.OwnNames;
 import dev.quorate.http.Routes;
@@ -129,7 +129,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
         redaction.addSecrets(List.of(SECRET));
         var site = new Site(
                 new Site.Settings(new WebPageAddress(url), people, List.copyOf(inventories.values()), proxy),
-                new Site.Sources(this, store.journal(), new PageTexts(store), redaction, clock),
+                new Site.Sources(this, store.journal(), new PageRunTexts(store), redaction, clock),
                 sessions);
         signInLinks = site.entrance();
         routes = site.routes();

@@ -50,17 +50,17 @@ final class ExportTest {
     void every_event_appears_in_every_format() {
         var events = RunHistory.of(journal.entries(RecordedRun.RUN)).eventLines();
         assertThat(events).hasSizeGreaterThan(10);
-        assertThat(paper().markdown())
+        assertThat(paper().toMarkdown())
                 .containsAll(events.stream().map(line -> "    " + line).toList());
-        assertThat(unescaped(paper().html())).containsAll(events);
-        events.forEach(line -> assertThat(paper().json().toPrettyString()).contains(quoted(line)));
+        assertThat(unescaped(paper().toHtml())).containsAll(events);
+        events.forEach(line -> assertThat(paper().toJson().toPrettyString()).contains(quoted(line)));
     }
 
     /// The store keeps the passwords to compare the host with them. So does the one export that carries its hashes.
     @Test
     void passwords_among_a_units_settings_are_in_nothing_that_is_made_to_be_read() {
         var story = RunHistory.of(journal.entries(RecordedRun.RUN));
-        assertThat(List.of(story.lines(), story.json(), paper().markdown(), paper().html()))
+        assertThat(List.of(story.toLines(), story.toJson(), paper().toMarkdown(), paper().toHtml()))
                 .noneMatch(form -> form.toString().contains(RecordedRun.PASSWORD));
         assertThat(json()).contains(RecordedRun.PASSWORD);
     }
@@ -73,10 +73,10 @@ final class ExportTest {
                 journal.entries(RecordedRun.RUN).size(),
                 RecordedRun.ASKED,
                 new RunEvent.VoteRefused("", "console:" + evil, new Refusal("a", "b", "c")));
-        assertThat(String.join("\n", paper().html()))
+        assertThat(String.join("\n", paper().toHtml()))
                 .doesNotContain("<script>")
                 .contains("&lt;script&gt;alert(1)&lt;/script&gt; [x](http://e) &amp; &quot;&#39;");
-        assertThat(paper().markdown())
+        assertThat(paper().toMarkdown())
                 .filteredOn(line -> line.contains("script"))
                 .allMatch(line -> line.startsWith("    "));
     }
@@ -90,7 +90,7 @@ final class ExportTest {
     @Test
     void a_run_that_this_version_cannot_read_is_verified_as_it_is_stored() throws Exception {
         var end = ((Verification.Whole) journal.verify(Optional.empty())).last();
-        var stored = RunExport.asStored(
+        var stored = RunExport.unreadableRunToJson(
                 journal, RecordedRun.RUN, new AuditRecord.StoreException("this version knows no kind"));
         assertThat(verified(stored.toPrettyString(), Optional.of(end))).isEqualTo(new Verification.Whole(end));
     }
@@ -131,7 +131,7 @@ final class ExportTest {
         var shorter = new RunExport(
                 journal.entries(RecordedRun.RUN),
                 journal.sealed(RecordedRun.RUN).subList(0, (int) end.position() - 1));
-        var cut = shorter.json().toPrettyString();
+        var cut = shorter.toJson().toPrettyString();
         assertThat(verified(cut, Optional.empty())).isInstanceOf(Verification.Whole.class);
         assertThat(verified(cut, Optional.of(end)))
                 .isInstanceOfSatisfying(
@@ -171,7 +171,7 @@ final class ExportTest {
     }
 
     private static String stored(RunId run, List<SealedEvent> events) {
-        return RunExport.json(run, "", RunList.UNREADABLE, events, List.of()).toPrettyString();
+        return RunExport.toJson(run, "", RunList.UNREADABLE, events, List.of()).toPrettyString();
     }
 
     /// Returns the event with another person in it and a matching hash.
@@ -228,11 +228,11 @@ final class ExportTest {
     }
 
     private String json() {
-        return paper().json().toPrettyString();
+        return paper().toJson().toPrettyString();
     }
 
     private Verification verified(String json, Optional<AuditCheckpoint> witness) throws IOException {
-        return RecordFile.verify(Files.writeString(temporary.resolve("run.json"), json), witness);
+        return ExportVerifier.verify(Files.writeString(temporary.resolve("run.json"), json), witness);
     }
 
     private static String quoted(String line) {

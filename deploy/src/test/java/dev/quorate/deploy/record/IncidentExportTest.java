@@ -71,9 +71,9 @@ final class IncidentExportTest {
                 "Over since 03:11:42 UTC. prod-eu is healthy.",
                 "Phases",
                 "Run " + RecordedRun.RUN);
-        var html = String.join("\n", IncidentExport.html(journal, ID));
+        var html = String.join("\n", IncidentExport.toHtml(journal, ID));
         assertThat(html).containsSubsequence(story).doesNotContain("<script", RecordedRun.PASSWORD);
-        var markdown = IncidentExport.markdown(journal, ID);
+        var markdown = IncidentExport.toMarkdown(journal, ID);
         assertThat(String.join("\n", markdown))
                 .containsSubsequence(story.subList(0, 12))
                 .doesNotContain(RecordedRun.PASSWORD);
@@ -87,17 +87,17 @@ final class IncidentExportTest {
     void the_export_of_a_plan_tells_of_its_incident() {
         var export =
                 new RunExport(journal.entries(RecordedRun.RUN), List.of()).withIncidents(journal.incidents(), journal);
-        assertThat(export.markdown())
+        assertThat(export.toMarkdown())
                 .containsSubsequence("# Run " + RecordedRun.RUN, "## Incident 4c1d9e07 on prod-eu", "## Phases (UTC)");
-        assertThat(String.join("\n", export.html())).contains("carol (unix:carol) took the incident");
+        assertThat(String.join("\n", export.toHtml())).contains("carol (unix:carol) took the incident");
     }
 
     @Test
     void an_incident_is_found_and_listed_apart_from_the_runs() {
         assertThat(List.of("4C1D", "4c1d9e07", ID.value()))
-                .allMatch(word -> RunSelector.in(journal, word).equals(new RunSelector.OneIncident(ID)));
-        assertThat(RunList.of(journal, ALL).json()).hasSize(1);
-        assertThat(new IncidentList(journal.incidents(), ALL).lines())
+                .allMatch(word -> RunMatch.find(journal, word).equals(new RunMatch.OneIncident(ID)));
+        assertThat(RunList.of(journal, ALL).toJson()).hasSize(1);
+        assertThat(new IncidentList(journal.incidents(), ALL).toLines())
                 .last()
                 .asString()
                 .containsSubsequence(
@@ -106,7 +106,7 @@ final class IncidentExportTest {
                         new RunList.Filter(RecordedRun.ASKED, Optional.empty(), 9),
                         new RunList.Filter(Instant.EPOCH, Optional.of("staging"), 9)))
                 .allMatch(filter ->
-                        new IncidentList(journal.incidents(), filter).lines().isEmpty());
+                        new IncidentList(journal.incidents(), filter).toLines().isEmpty());
     }
 
     @Test
@@ -129,10 +129,10 @@ final class IncidentExportTest {
     }
 
     private String json() {
-        return String.join("\n", IncidentExport.json(journal, ID));
+        return String.join("\n", IncidentExport.toJson(journal, ID));
     }
 
     private Verification verified(String text, Optional<AuditCheckpoint> witness) throws IOException {
-        return RecordFile.verify(Files.writeString(file, text), witness);
+        return ExportVerifier.verify(Files.writeString(file, text), witness);
     }
 }

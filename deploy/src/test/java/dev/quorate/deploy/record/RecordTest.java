@@ -53,14 +53,14 @@ final class RecordTest {
     void the_story_of_a_run_is_its_plan_and_one_line_for_each_event() {
         RecordedRun.writeTo(journal);
         var brief = RecordedRun.PLAN.digest().brief();
-        var story = RunHistory.of(journal.entries(RecordedRun.RUN)).lines();
+        var story = RunHistory.of(journal.entries(RecordedRun.RUN)).toLines();
         assertThat(story.subList(0, 2))
                 .containsExactly(
                         "run 20261122-021142-7f3a91c2 - replace member 10.0.1.2 in prod-eu - done",
                         "plan " + RecordedRun.PLAN.digest().hex());
         assertThat(String.join("\n", story.subList(story.indexOf("") + 1, story.size()))
                         .replace(brief, "DIGEST"))
-                .isEqualTo(Golden.SHOW);
+                .isEqualTo(ExpectedOutput.SHOW);
     }
 
     @Test
@@ -74,7 +74,7 @@ final class RecordTest {
                         RecordedRun.request(RecordedRun.PLAN, RecordedRun.ASKED),
                         new Place("slack:C024BE91L", "top:1712345678.000100:U024BE7LH"),
                         List.of(new Place("discord:1098765432109876543", ""), new Place("console:ops", ""))));
-        assertThat(RunHistory.of(journal.entries(run)).lines())
+        assertThat(RunHistory.of(journal.entries(run)).toLines())
                 .last()
                 .asString()
                 .endsWith(", in slack:C024BE91L, shown in discord:1098765432109876543, console:ops too");
@@ -83,7 +83,7 @@ final class RecordTest {
     @Test
     void the_story_as_json_has_the_fields_of_every_line() {
         RecordedRun.writeTo(journal);
-        var lines = RunHistory.of(journal.entries(RecordedRun.RUN)).json();
+        var lines = RunHistory.of(journal.entries(RecordedRun.RUN)).toJson();
         assertThat(lines)
                 .allSatisfy(line -> assertThat(line.fieldNames())
                         .toIterable()
@@ -106,8 +106,8 @@ final class RecordTest {
     void the_list_shows_the_newest_run_first() {
         RecordedRun.writeTo(journal);
         waiting();
-        assertThat(String.join("\n", RunList.of(journal, ALL).lines())).isEqualTo(Golden.LIST);
-        assertThat(RunList.of(journal, ALL).json().getFirst().toString())
+        assertThat(String.join("\n", RunList.of(journal, ALL).toLines())).isEqualTo(ExpectedOutput.LIST);
+        assertThat(RunList.of(journal, ALL).toJson().getFirst().toString())
                 .startsWith(
                         "{\"at\":\"2026-11-24T02:11:42.120Z\",\"kind\":\"run\",\"room\":\"console:ops\",\"thread\":\"t2\"")
                 .contains("\"state\":\"waiting\"", "\"person\":\"alice\"", "\"cluster\":\"prod-eu\"");
@@ -122,12 +122,12 @@ final class RecordTest {
         assertThat(listed(later, "prod-eu", 9)).containsExactly(newer);
         assertThat(listed(Instant.EPOCH, "prod-eu", 1)).containsExactly(newer);
         assertThat(RunList.of(journal, new RunList.Filter(Instant.EPOCH, Optional.of("prod"), 9))
-                        .lines())
+                        .toLines())
                 .containsExactly("no run matches --since and --cluster");
     }
 
     private List<String> listed(Instant since, String cluster, int limit) {
-        return RunList.of(journal, new RunList.Filter(since, Optional.of(cluster), limit)).json().stream()
+        return RunList.of(journal, new RunList.Filter(since, Optional.of(cluster), limit)).toJson().stream()
                 .map(row -> row.get("run").asText())
                 .toList();
     }
@@ -138,13 +138,13 @@ final class RecordTest {
         RecordedRun.writeTo(journal);
         waiting();
         spoil(RecordedRun.RUN);
-        assertThat(RunList.of(journal, ALL).lines())
+        assertThat(RunList.of(journal, ALL).toLines())
                 .hasSize(3)
                 .anySatisfy(line -> assertThat(line).contains("20261124-021142-0000aaaa  prod-eu  waiting"))
                 .last()
                 .asString()
                 .contains(RecordedRun.RUN + "           unreadable", "event 14 of run " + RecordedRun.RUN);
-        assertThat(RunList.of(journal, ALL).json().getLast().get("state").asText())
+        assertThat(RunList.of(journal, ALL).toJson().getLast().get("state").asText())
                 .isEqualTo("unreadable");
     }
 
@@ -154,10 +154,10 @@ final class RecordTest {
         var other = waiting();
         spoil(RecordedRun.RUN);
         var digest = RecordedRun.plan("10.0.1.3").digest();
-        assertThat(RunSelector.in(journal, digest.brief().toUpperCase(Locale.ROOT)))
-                .isEqualTo(new RunSelector.One(other));
-        assertThat(RunSelector.in(journal, RecordedRun.PLAN.digest().brief()))
-                .isEqualTo(new RunSelector.One(RecordedRun.RUN));
+        assertThat(RunMatch.find(journal, digest.brief().toUpperCase(Locale.ROOT)))
+                .isEqualTo(new RunMatch.OneRun(other));
+        assertThat(RunMatch.find(journal, RecordedRun.PLAN.digest().brief()))
+                .isEqualTo(new RunMatch.OneRun(RecordedRun.RUN));
     }
 
     private void spoil(RunId run) throws SQLException {
@@ -171,7 +171,7 @@ final class RecordTest {
 
     @Test
     void an_empty_record_says_so() {
-        assertThat(RunList.of(journal, ALL).lines()).containsExactly("no runs on record yet");
+        assertThat(RunList.of(journal, ALL).toLines()).containsExactly("no runs on record yet");
     }
 
     @Test
@@ -181,17 +181,17 @@ final class RecordTest {
         var digest = RecordedRun.PLAN.digest();
         assertThat(List.of("20261122-021142-7f3a91c2", digest.brief(), digest.hex()))
                 .allSatisfy(word ->
-                        assertThat(RunSelector.in(journal, word)).isEqualTo(new RunSelector.One(RecordedRun.RUN)));
-        assertThat(RunSelector.in(journal, other.value())).isEqualTo(new RunSelector.One(other));
+                        assertThat(RunMatch.find(journal, word)).isEqualTo(new RunMatch.OneRun(RecordedRun.RUN)));
+        assertThat(RunMatch.find(journal, other.value())).isEqualTo(new RunMatch.OneRun(other));
     }
 
     @Test
     void a_word_that_names_no_run_or_is_too_short_gets_an_answer_that_helps() {
         RecordedRun.writeTo(journal);
-        assertThat(RunSelector.in(journal, "ffffffffff"))
-                .isEqualTo(new RunSelector.None("no run is called ffffffffff; `quorate record list` shows them all"));
-        assertThat(RunSelector.in(journal, "7f"))
-                .isEqualTo(new RunSelector.None(
+        assertThat(RunMatch.find(journal, "ffffffffff"))
+                .isEqualTo(new RunMatch.None("no run is called ffffffffff; `quorate record list` shows them all"));
+        assertThat(RunMatch.find(journal, "7f"))
+                .isEqualTo(new RunMatch.None(
                         "7f is too short; write the run's id or at least 4 characters of its plan's digest"));
     }
 
@@ -206,8 +206,8 @@ final class RecordTest {
                 new RunEvent.Proposed(
                         RecordedRun.request(RecordedRun.PLAN, RecordedRun.ASKED), new Place("console:ops", "t3")));
         var word = RecordedRun.PLAN.digest().brief();
-        assertThat(RunSelector.in(journal, word))
-                .isEqualTo(new RunSelector.None(
+        assertThat(RunMatch.find(journal, word))
+                .isEqualTo(new RunMatch.None(
                         word + " fits 2 runs: " + again + ", " + RecordedRun.RUN + "; write one of these"));
     }
 }

@@ -70,7 +70,7 @@ record RunPage(
         var card = Card.of(run, cluster.endpoints().getFirst());
         var plan = run.request().plan();
         var hasRun = !run.permitted().equals(Instant.EPOCH);
-        var told = texts.history(entries);
+        var told = texts.describeEvents(entries);
         var rows = new PhaseRows(card);
         var times = times(entries);
         var view = CardView.unabridged(card);

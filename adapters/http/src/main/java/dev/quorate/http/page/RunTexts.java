@@ -10,11 +10,11 @@ public interface RunTexts {
     /// One line about an event.
     record Told(RunEntry entry, String line) {}
 
-    List<Told> history(List<RunEntry> run);
+    List<Told> describeEvents(List<RunEntry> run);
 
     /// Masks every text from people, plans and hosts with the given function.
-    String markdown(List<RunEntry> run, UnaryOperator<String> veil);
+    String toMarkdown(List<RunEntry> run, UnaryOperator<String> veil);
 
     /// The same as one page that needs no server.
-    String html(List<RunEntry> run, UnaryOperator<String> veil);
+    String toHtml(List<RunEntry> run, UnaryOperator<String> veil);
 }

@@ -225,8 +225,8 @@ public final class Site {
         }
         var file = "run-" + call.lastSegment();
         return switch (call.query("export").orElse("")) {
-            case "md" -> download(file + ".md", "text/markdown", sources.texts().markdown(entries, veil));
-            case "html" -> download(file + ".html", "text/html", sources.texts().html(entries, veil));
+            case "md" -> download(file + ".md", "text/markdown", sources.texts().toMarkdown(entries, veil));
+            case "html" -> download(file + ".html", "text/html", sources.texts().toHtml(entries, veil));
             default -> {
                 var page = RunPage.of(entries, cluster, sources.texts(), veil);
                 var frame = frameFor(CardHeadline.capitalize(page.badge().label()) + ": " + page.title(), viewer);

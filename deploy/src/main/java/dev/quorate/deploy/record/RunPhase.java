@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Locale;
 
 /// A stretch of a run: the wait for votes, a step, or a wait for a person.
-record Phase(Instant began, Duration took, String what) {
-    static List<Phase> of(List<RunEntry> entries, Plan plan) {
-        var phases = new ArrayList<Phase>();
+record RunPhase(Instant began, Duration took, String what) {
+    static List<RunPhase> of(List<RunEntry> entries, Plan plan) {
+        var phases = new ArrayList<RunPhase>();
         var began = entries.getFirst().at();
         for (var entry : entries) {
             var ended = switch (entry.event()) {
@@ -32,18 +32,18 @@ record Phase(Instant began, Duration took, String what) {
                 default -> "";
             };
             if (!ended.isEmpty()) {
-                phases.add(new Phase(began, Duration.between(began, entry.at()), TextEscaper.escapeLine(ended)));
+                phases.add(new RunPhase(began, Duration.between(began, entry.at()), TextEscaper.escapeLine(ended)));
                 began = entry.at();
             }
         }
         return phases;
     }
 
-    String clock() {
+    String formatStart() {
         return began.toString().substring(11, 19);
     }
 
-    String seconds() {
+    String formatSeconds() {
         return String.format(Locale.ROOT, "%.1f s", took.toMillis() / 1000.0);
     }
 }

@@ -6,20 +6,20 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /// Times as the record prints them; always UTC.
-final class Times {
+final class Timestamps {
     private static final DateTimeFormatter SECOND =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter MILLI = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    private Times() {}
+    private Timestamps() {}
 
-    static String second(Instant at) {
+    static String formatToSecond(Instant at) {
         return SECOND.format(at);
     }
 
-    static String milli(Instant at) {
+    static String formatToMilli(Instant at) {
         return MILLI.format(at);
     }
 }

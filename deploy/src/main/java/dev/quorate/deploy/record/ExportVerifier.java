@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /// Verifies the export of a run or an incident from `quorate record export --format json` against its own hashes. It
 /// reads the file once, event by event, so the file may be larger than memory.
-public final class RecordFile {
+public final class ExportVerifier {
     static final String FORMAT = "quorate-record-1";
 
     /// An export like a run's, with the exports of the incident's plans under `plans`.
@@ -35,11 +35,11 @@ public final class RecordFile {
     private final Optional<AuditCheckpoint> witness;
     private String format = "";
     private String run = "";
-    private AuditCheckpoint said = AuditCheckpoint.EMPTY;
+    private AuditCheckpoint claimed = AuditCheckpoint.EMPTY;
     private long events;
     private String ofRun = "";
     private Optional<SealedEvent> last = Optional.empty();
-    private Optional<String> first = Optional.empty();
+    private Optional<String> firstMismatch = Optional.empty();
     private boolean witnessed;
     private final boolean isPlanOfIncident;
     /// The runs that the incident's own events name, and those that the file has.
@@ -47,7 +47,7 @@ public final class RecordFile {
 
     private final Set<String> includedPlans = new TreeSet<>();
 
-    private RecordFile(Optional<AuditCheckpoint> witness, boolean isPlanOfIncident) {
+    private ExportVerifier(Optional<AuditCheckpoint> witness, boolean isPlanOfIncident) {
         this.isPlanOfIncident = isPlanOfIncident;
         this.witness = witness;
     }
@@ -56,9 +56,9 @@ public final class RecordFile {
     /// export cannot verify any other.
     public static Verification verify(Path file, Optional<AuditCheckpoint> witness) {
         try (var json = JSON.createParser(file.toFile())) {
-            var read = new RecordFile(witness, false);
-            read.all(json);
-            return read.verification();
+            var read = new ExportVerifier(witness, false);
+            read.readDocument(json);
+            return read.result();
         } catch (JsonProcessingException e) {
             return broken("It is not complete JSON.");
         } catch (IOException e) {
@@ -66,87 +66,87 @@ public final class RecordFile {
         }
     }
 
-    private void all(JsonParser json) throws IOException {
+    private void readDocument(JsonParser json) throws IOException {
         if (json.nextToken() == JsonToken.START_OBJECT) {
-            fields(json);
+            readFields(json);
             if (json.nextToken() != null) {
-                first = first.or(() -> Optional.of("It has extra text after its end."));
+                firstMismatch = firstMismatch.or(() -> Optional.of("It has extra text after its end."));
             }
         }
     }
 
-    private void fields(JsonParser json) throws IOException {
+    private void readFields(JsonParser json) throws IOException {
         while (json.nextToken() == JsonToken.FIELD_NAME) {
-            field(json.currentName(), json);
+            readField(json.currentName(), json);
         }
     }
 
-    private void plans(JsonParser json) throws IOException {
+    private void readPlans(JsonParser json) throws IOException {
         if (isPlanOfIncident || !json.isExpectedStartArrayToken()) {
             json.skipChildren();
             return;
         }
         while (json.nextToken() == JsonToken.START_OBJECT) {
-            var plan = new RecordFile(witness, true);
-            plan.fields(json);
-            if (plan.verification() instanceof Verification.Broken(var why)) {
-                first = first.or(() -> Optional.of("In the export of a plan: " + why));
+            var plan = new ExportVerifier(witness, true);
+            plan.readFields(json);
+            if (plan.result() instanceof Verification.Broken(var why)) {
+                firstMismatch = firstMismatch.or(() -> Optional.of("In the export of a plan: " + why));
             }
             witnessed |= plan.witnessed;
             includedPlans.add(plan.run);
         }
         if (json.currentToken() != JsonToken.END_ARRAY) {
-            first = first.or(() -> Optional.of("`plans` holds something that is no export."));
+            firstMismatch = firstMismatch.or(() -> Optional.of("`plans` holds something that is no export."));
         }
     }
 
-    private void field(String name, JsonParser json) throws IOException {
+    private void readField(String name, JsonParser json) throws IOException {
         json.nextToken();
         switch (name) {
             case "format" -> format = json.getValueAsString("");
             case "run" -> run = json.getValueAsString("");
-            case "checkpoint" -> said = checkpoint(json.readValueAsTree());
-            case "events" -> events(json);
-            case "plans" -> plans(json);
+            case "checkpoint" -> claimed = parseCheckpoint(json.readValueAsTree());
+            case "events" -> readEvents(json);
+            case "plans" -> readPlans(json);
             default -> json.skipChildren();
         }
     }
 
-    private void events(JsonParser json) throws IOException {
+    private void readEvents(JsonParser json) throws IOException {
         if (json.isExpectedStartArrayToken()) {
             while (json.nextToken() != JsonToken.END_ARRAY) {
-                event(json.readValueAsTree());
+                readEvent(json.readValueAsTree());
             }
         }
     }
 
-    private static AuditCheckpoint checkpoint(JsonNode json) {
+    private static AuditCheckpoint parseCheckpoint(JsonNode json) {
         return new AuditCheckpoint(
                 json.path("position").asLong(), json.path("head").asText());
     }
 
-    private void event(JsonNode json) {
+    private void readEvent(JsonNode json) {
         events++;
-        if (first.isEmpty()) {
-            first = FIELDS.equals(fields(json))
-                    ? next(sealed(json))
+        if (firstMismatch.isEmpty()) {
+            firstMismatch = FIELDS.equals(fieldNames(json))
+                    ? checkNextEvent(parseSealedEvent(json))
                     : Optional.of("Event " + events + " does not have the fields of an event.");
         }
     }
 
-    private Optional<String> next(SealedEvent event) {
+    private Optional<String> checkNextEvent(SealedEvent event) {
         var before = last;
         last = Optional.of(event);
         ofRun = event.ofRun(ofRun);
-        planOf(event).ifPresent(namedPlans::add);
+        findPlanId(event).ifPresent(namedPlans::add);
         if (event.sequence() != events
                 || before.filter(one -> !one.run().equals(event.run())).isPresent()) {
             return Optional.of("Event " + events + " of run " + event.run() + " is missing.");
         }
-        return Verification.mismatch(before, event).or(() -> another(event));
+        return Verification.mismatch(before, event).or(() -> checkAgainstWitness(event));
     }
 
-    private static Optional<String> planOf(SealedEvent event) {
+    private static Optional<String> findPlanId(SealedEvent event) {
         try {
             return event.kind().equals("plan-asked")
                     ? Optional.of(JSON.readTree(event.body()).at("/run/value").asText())
@@ -157,7 +157,7 @@ public final class RecordFile {
         }
     }
 
-    private Optional<String> another(SealedEvent event) {
+    private Optional<String> checkAgainstWitness(SealedEvent event) {
         var kept = witness.filter(one -> one.position() == event.position());
         witnessed = witnessed || kept.isPresent();
         return kept.filter(one -> !event.head().startsWith(one.head()))
@@ -166,21 +166,22 @@ public final class RecordFile {
                         .map(_ -> "An event before event " + event.sequence() + " does not match the checkpoint."));
     }
 
-    private Verification verification() {
+    private Verification result() {
         if (!FORMAT.equals(format) && !INCIDENT_FORMAT.equals(format)) {
             return broken("It is not an export of a run: `format` is not " + FORMAT
                     + ". Write one with `quorate record export RUN --format json`.");
         }
-        return first.or(() -> last.isEmpty() ? Optional.of("It holds no events.") : end(last.get()))
+        return firstMismatch
+                .or(() -> last.isEmpty() ? Optional.of("It holds no events.") : checkLastEvent(last.get()))
                 .<Verification>map(Verification.Broken::new)
-                .orElseGet(() -> new Verification.Whole(said));
+                .orElseGet(() -> new Verification.Whole(claimed));
     }
 
-    private Optional<String> end(SealedEvent end) {
+    private Optional<String> checkLastEvent(SealedEvent end) {
         if (!end.run().equals(run)) {
             return Optional.of("Its header names run " + run + ", but its events belong to run " + end.run() + ".");
         }
-        if (said.position() != end.position() || !said.head().equals(end.head())) {
+        if (claimed.position() != end.position() || !claimed.head().equals(end.head())) {
             return Optional.of("It ends before its own checkpoint. Events are missing after " + end.position() + ".");
         }
         if (INCIDENT_FORMAT.equals(format) && !includedPlans.equals(namedPlans)) {
@@ -193,13 +194,13 @@ public final class RecordFile {
                         + " another run.");
     }
 
-    private static List<String> fields(JsonNode event) {
+    private static List<String> fieldNames(JsonNode event) {
         var names = new ArrayList<String>();
         event.fieldNames().forEachRemaining(names::add);
         return names;
     }
 
-    private static SealedEvent sealed(JsonNode json) {
+    private static SealedEvent parseSealedEvent(JsonNode json) {
         return new SealedEvent(
                 json.path("position").asLong(),
                 json.path("previous").asText(),
@@ -211,7 +212,7 @@ public final class RecordFile {
                 json.path("head").asText());
     }
 
-    private static Verification broken(String first) {
-        return new Verification.Broken(first);
+    private static Verification broken(String firstMismatch) {
+        return new Verification.Broken(firstMismatch);
     }
 }

@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 
 /// The run or incident that a user means by an argument: its ID, or the first characters of a plan's digest or of
 /// an incident's short id.
-public sealed interface RunSelector {
-    record One(RunId run) implements RunSelector {}
+public sealed interface RunMatch {
+    record OneRun(RunId run) implements RunMatch {}
 
-    record OneIncident(IncidentId incident) implements RunSelector {}
+    record OneIncident(IncidentId incident) implements RunMatch {}
 
     /// `line` says why no single run matches, and what to type.
-    record None(String line) implements RunSelector {}
+    record None(String line) implements RunMatch {}
 
-    static RunSelector in(SqlJournal journal, String word) {
+    static RunMatch find(SqlJournal journal, String word) {
         var exact =
                 journal.runs().stream().filter(run -> run.value().equals(word)).toList();
         var fits = exact.isEmpty() && word.length() >= Digest.SHORTEST
@@ -30,15 +30,15 @@ public sealed interface RunSelector {
                 .map(Object::toString)
                 .toList();
         return switch (names.size()) {
-            case 1 -> fits.isEmpty() ? new OneIncident(incidents.getFirst()) : new One(fits.getFirst());
-            case 0 -> new None(nothing(word));
+            case 1 -> fits.isEmpty() ? new OneIncident(incidents.getFirst()) : new OneRun(fits.getFirst());
+            case 0 -> new None(describeNoMatch(word));
             default ->
                 new None(word + " fits " + names.size() + (incidents.isEmpty() ? " runs: " : " runs and incidents: ")
                         + String.join(", ", names) + "; write one of these");
         };
     }
 
-    private static String nothing(String word) {
+    private static String describeNoMatch(String word) {
         return word.length() < Digest.SHORTEST
                 ? word + " is too short; write the run's id or at least " + Digest.SHORTEST
                         + " characters of its plan's digest"

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.record;
 
 /// How a record looks to people.
-final class Golden {
-    private Golden() {}
+final class ExpectedOutput {
+    private ExpectedOutput() {}
 
     static final String SHOW = """
            1  2026-11-22 02:11:42.120Z  alice asked for plan DIGEST in prod-eu: replace member 10.0.1.2, 2 steps, destructive, because its disk died; needs 1 of etcd-oncall, not alice, until 2026-11-22 02:26:42Z, in console:ops
