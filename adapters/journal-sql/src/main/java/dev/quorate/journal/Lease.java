@@ -41,7 +41,7 @@ public final class Lease {
 
     /// Whether this bot may act now.
     public synchronized boolean isHeld() {
-        if (lost.isEmpty() && monotonic.atMost().compareTo(until) >= 0) {
+        if (lost.isEmpty() && monotonic.upperBound().compareTo(until) >= 0) {
             lose("the lease ran out: no beat went through for "
                     + leaseTiming.lease().toSeconds() + " s");
         }
@@ -58,7 +58,7 @@ public final class Lease {
         if (!isHeld()) {
             return;
         }
-        var began = monotonic.atMost();
+        var began = monotonic.upperBound();
         if (table.beat(holder)) {
             extend(began.plus(leaseTiming.lease()));
         } else {

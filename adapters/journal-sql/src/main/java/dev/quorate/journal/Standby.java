@@ -99,13 +99,13 @@ public final class Standby implements AutoCloseable {
 
     /// Counts from the end of the query, so that this bot never overestimates the heartbeat's age.
     private Beat watched(LeaseTable.Row row) {
-        var beat = seen.filter(known -> known.row().equals(row)).orElseGet(() -> new Beat(row, monotonic.atLeast()));
+        var beat = seen.filter(known -> known.row().equals(row)).orElseGet(() -> new Beat(row, monotonic.lowerBound()));
         seen = Optional.of(beat);
         return beat;
     }
 
     private Duration age(Beat beat) {
-        return monotonic.atLeast().minus(beat.since());
+        return monotonic.lowerBound().minus(beat.since());
     }
 
     /// Checks the tables before it takes the lease, because a newer bot may have led since this one started.
@@ -113,7 +113,7 @@ public final class Standby implements AutoCloseable {
         try {
             schema.open();
             refuseOtherKey();
-            var began = monotonic.atMost();
+            var began = monotonic.upperBound();
             if (!leases.take(row, owner, leaseTiming.lease())) {
                 return Optional.empty();
             }

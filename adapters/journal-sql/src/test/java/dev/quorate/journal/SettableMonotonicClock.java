@@ -15,12 +15,12 @@ final class SettableMonotonicClock implements MonotonicClock {
     }
 
     @Override
-    public Duration atLeast() {
+    public Duration lowerBound() {
         return passed;
     }
 
     @Override
-    public Duration atMost() {
+    public Duration upperBound() {
         return passed;
     }
 }

@@ -9,12 +9,12 @@ import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.serve.CannotStart;
 import dev.quorate.deploy.serve.LeadershipLoop;
 import dev.quorate.deploy.serve.ReloadSocket;
-import dev.quorate.deploy.serve.Reloads;
-import dev.quorate.deploy.serve.Watchdog;
-import dev.quorate.deploy.serve.Web;
+import dev.quorate.deploy.serve.ReloadTracker;
+import dev.quorate.deploy.serve.StartupException;
+import dev.quorate.deploy.serve.SystemdWatchdog;
+import dev.quorate.deploy.serve.WebServer;
 import dev.quorate.deploy.wiring.BuildInfo;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.wiring.Wiring;
@@ -46,12 +46,12 @@ final class ServerProcess {
     private volatile boolean stopping;
     private Optional<Configuration> reloaded = Optional.empty();
 
-    private final Reloads reloads;
+    private final ReloadTracker reloads;
     private final Object oneReload = new Object();
     private final ReloadSocket reloadSocket;
 
     private final CommandOutput commandOutput;
-    private final Web web;
+    private final WebServer web;
     private volatile LeadershipLoop leadership;
     private final AtomicInteger exit = new AtomicInteger(ExitCode.GOOD);
 
@@ -60,9 +60,9 @@ final class ServerProcess {
         this.clock = clock;
         this.configuration = configuration;
         this.commandOutput = commandOutput;
-        this.reloads = new Reloads(clock);
+        this.reloads = new ReloadTracker(clock);
         this.reloadSocket = ReloadSocket.of(file, configuration.store());
-        this.web = new Web(BuildInfo.current().version(), clock);
+        this.web = new WebServer(BuildInfo.current().version(), clock);
         this.leadership = newLeadershipLoop(configuration, clock);
     }
 
@@ -73,15 +73,15 @@ final class ServerProcess {
     /// Returns only if the bot could not start or its disk failed. Otherwise the bot runs until the process ends.
     int run() throws InterruptedException {
         JavaLoggingBridge.redirect();
-        Watchdog.of(System.getenv(), web.pulse()).ifPresent(watchdog -> watchdog.start(clock));
+        SystemdWatchdog.of(System.getenv(), web.pulse()).ifPresent(watchdog -> watchdog.start(clock));
         try {
             serveUnlessStopped();
-            if (leadership.isOver()) {
+            if (leadership.isStopped()) {
                 new CountDownLatch(1).await();
             }
             exit.set(ExitCode.BAD);
             return ExitCode.BAD;
-        } catch (CannotListen | CannotStart | StoreException e) {
+        } catch (CannotListen | StartupException | StoreException e) {
             LOG.debug("the bot did not start", e);
             return commandOutput.fail(String.valueOf(e.getMessage()));
         }
@@ -99,7 +99,7 @@ final class ServerProcess {
         try {
             serve();
         } catch (CannotListen | InterruptedException | RuntimeException | Error e) {
-            if (!leadership.isOver()) {
+            if (!leadership.isStopped()) {
                 Runtime.getRuntime().removeShutdownHook(hook);
                 reloadSocket.close();
                 throw e;
@@ -110,9 +110,9 @@ final class ServerProcess {
     private void serve() throws CannotListen, InterruptedException {
         do {
             try {
-                leadership.begin();
+                leadership.run();
             } catch (CannotListen | InterruptedException | RuntimeException e) {
-                if (!leadership.isOver() && !revertConfiguration(e)) {
+                if (!leadership.isStopped() && !revertConfiguration(e)) {
                     throw e;
                 }
             }
@@ -153,7 +153,7 @@ final class ServerProcess {
 
     private List<String> reportFailedReload(List<String> causes) {
         causes.forEach(line -> LOG.error("not reloaded: {}", line));
-        reloads.failed(causes);
+        reloads.recordFailure(causes);
         return causes;
     }
 
@@ -162,7 +162,7 @@ final class ServerProcess {
             throw new InvalidValue("`store` has changed. Change it back, or restart the bot to apply the file.");
         }
         LOG.info("reloading {}", file);
-        var outcome = reloads.begin(read);
+        var outcome = reloads.beginReload(read);
         reloaded = Optional.of(read);
         leadership.handOver();
         serving.interrupt();
@@ -217,7 +217,7 @@ final class ServerProcess {
         LOG.info("stopping: the step that runs is finished or parked, within {} s", LeadershipLoop.PARKING.toSeconds());
         var done = new CountDownLatch(1);
         Thread.ofPlatform().daemon().name("park").start(() -> {
-            leadership.end();
+            leadership.stop();
             done.countDown();
         });
         try {

@@ -50,7 +50,7 @@ final class Bot {
 
     private static final Duration TICK = Duration.ofSeconds(1);
     /// The interval for polling messages that other bots stored. A user who clicked waits this long.
-    private static final Duration OTHERS = Duration.ofMillis(300);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
     private static final int TENTHS_TO_CONNECT = 100;
     private static final int FEW_CLUSTERS = 3;
     private static final Duration COUNT = Duration.ofSeconds(5);
@@ -67,50 +67,58 @@ final class Bot {
     private final Clock clock;
     private final Engine engine;
     private final Access access;
-    private final Web web;
+    private final WebServer web;
     private final Optional<Site> site;
-    private final Reloads reloads;
-    private final Takeover takeover;
+    private final ReloadTracker reloads;
+    private final AuditRecordTakeover takeover;
     private final SnapshotThread snapshots;
     private volatile boolean closed;
     private final List<ConsoleChat> consoles;
     private final List<Connection> services;
 
     /// Wires everything around the store, which is closed with the bot. Sends no messages yet.
-    Bot(Configuration configuration, OpenStore store, Access access, Clock clock, Web web, Reloads reloads) {
+    Bot(
+            Configuration configuration,
+            OpenStore store,
+            Access access,
+            Clock clock,
+            WebServer web,
+            ReloadTracker reloads) {
         this.web = web;
         this.reloads = reloads;
         this.configuration = configuration;
         this.store = store;
         this.access = access;
         this.clock = clock;
-        open(store.journal());
-        takeover = open(new Takeover(store.journal(), LostEvents.bookmark(configuration.store()), reloads));
+        closeOnStop(store.journal());
+        takeover = closeOnStop(
+                new AuditRecordTakeover(store.journal(), LostEvents.bookmark(configuration.store()), reloads));
         var kept = store.store();
         var clusters = configuration.clusters().stream()
-                .map(cluster -> watched(access, cluster))
+                .map(cluster -> connectCluster(access, cluster))
                 .toList();
-        engine = open(new Engine(
+        engine = closeOnStop(new Engine(
                 new EngineParts(
                         clusters,
                         Runbooks.all(),
                         configuration.policy(),
                         configuration.people(),
                         kept,
-                        witness(),
+                        openWitness(),
                         clock),
                 configuration.watch(),
-                paging()));
-        site = configuration.page().map(this::site);
+                openPaging()));
+        site = configuration.page().map(this::createSite);
         site.map(Site::entrance).ifPresent(engine::connect);
         snapshots = new SnapshotThread(configuration, clusters, engine, this::mayAct, clock);
         consoles = configuration.chats().console().stream()
-                .map(console -> open(new ConsoleWiring(configuration, clock).chat(console, engine::complete)))
+                .map(console ->
+                        closeOnStop(new ConsoleWiring(configuration, clock).createChat(console, engine::complete)))
                 .toList();
         var dependencies = new Dependencies(
                 kept, configuration.people()::approvers, engine::chooseEndpoint, clock, configuration.page());
-        services = new ChatConnections(configuration.chats().services(), dependencies).leading(engine);
-        services.forEach(this::open);
+        services = new ChatConnectionFactory(configuration.chats().services(), dependencies).createForLeader(engine);
+        services.forEach(this::closeOnStop);
     }
 
     /// Resumes the open runs and starts listening to the chats. Closes everything if it throws.
@@ -118,14 +126,14 @@ final class Bot {
     /// - `beforeListening`: stops whatever has been listening in this bot's place
     void start(Runnable beforeListening) throws CannotListen {
         try {
-            begin(beforeListening);
+            startServices(beforeListening);
         } catch (CannotListen | RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    private void begin(Runnable beforeListening) throws CannotListen {
+    private void startServices(Runnable beforeListening) throws CannotListen {
         var chats = new ArrayList<ChatPort>();
         // With several bots, people use the other bots' consoles too. A single bot needs no outbox entries for that.
         consoles.forEach(console -> chats.add(store.lease().isPresent() ? new ChatPort.Shared(console) : console));
@@ -133,35 +141,38 @@ final class Bot {
         engine.connect(chats);
         // Open runs do not wait until a hundred other clusters have been observed.
         if (configuration.clusters().size() <= FEW_CLUSTERS) {
-            warmUp();
+            observeAtStart();
         } else if (!configuration.clusters().stream()
                 .allMatch(cluster ->
                         configuration.watch().observes(cluster.inventory().name()))) {
-            opened.push(Thread.ofVirtual().name("first observation").start(this::warmUp)::interrupt);
+            opened.push(Thread.ofVirtual().name("first observation").start(this::observeAtStart)::interrupt);
         }
         takeover.recover(engine, clock);
-        engine.warnInStatus(reloads::warning);
-        every(TRIM, "idle connections", access::closeIdle);
+        engine.warnInStatus(reloads::statusWarning);
+        runPeriodically(TRIM, "idle connections", access::closeIdle);
         var heartbeat = new Heartbeat(clock);
-        every(TICK, "expiry", () -> heartbeat.around(engine::tick));
-        var forgeries = new Forgeries(store.journal(), engine::announce, clock);
-        every(TICK, "forged deliveries", () -> whileLeading(forgeries::lookAtDeliveries));
-        every(TRIM, "forged events", () -> whileLeading(forgeries::lookAtRecord));
+        runPeriodically(TICK, "expiry", () -> heartbeat.around(engine::tick));
+        var forgeries = new ForgeryMonitor(store.journal(), engine::announce, clock);
+        runPeriodically(TICK, "forged deliveries", () -> whileLeading(forgeries::checkDeliveries));
+        runPeriodically(TRIM, "forged events", () -> whileLeading(forgeries::checkAuditRecord));
         if (store.lease().isPresent()) {
-            every(OTHERS, "what others kept", () -> whileLeading(engine::handleStoredMessages));
-            consoles.forEach(console -> every(
+            runPeriodically(POLL_INTERVAL, "what others kept", () -> whileLeading(engine::handleStoredMessages));
+            consoles.forEach(console -> runPeriodically(
                     TRIM,
                     "old lines for other consoles",
                     () -> whileLeading(() -> StandbyRelay.trim(store.journal().outbox(), console.chat()))));
         }
-        open(web.whileLeading(site.map(Site::routes).orElse(Routes.NONE)));
+        closeOnStop(web.addLeaderRoutes(site.map(Site::routes).orElse(Routes.NONE)));
         beforeListening.run();
         for (var console : consoles) {
             console.listen(engine);
         }
-        services.forEach(this::begin);
+        services.forEach(this::openChat);
         awaitConnected();
-        every(TICK, "reloads", () -> whileLeading(() -> reloads.news().ifPresent(engine::announce)));
+        runPeriodically(
+                TICK,
+                "reloads",
+                () -> whileLeading(() -> reloads.takeAnnouncement().ifPresent(engine::announce)));
         if (configuration.chats().console().map(ChatSettings.Console::allowAs).orElse(false)) {
             engine.announce(
                     "Drill: on the console root may speak as any person (allow-as). Two names may be one person.");
@@ -174,19 +185,20 @@ final class Bot {
                             + " my bots the same one.");
         }
         engine.watch().start();
-        open(web.pulse().leading(leader(heartbeat)));
-        open(snapshots).start();
+        closeOnStop(web.pulse().leading(leaderStatus(heartbeat)));
+        closeOnStop(snapshots).start();
     }
 
-    private Leader leader(Heartbeat heartbeat) {
-        var backlogs = new ChatBacklogs(services.stream().map(Connection::chat).toList(), store.journal());
+    private Leader leaderStatus(Heartbeat heartbeat) {
+        var backlogs =
+                new ChatBacklogCounter(services.stream().map(Connection::chat).toList(), store.journal());
         if (configuration.http().isPresent()) {
-            every(COUNT, "backlogs", () -> whileLeading(backlogs::count));
+            runPeriodically(COUNT, "backlogs", () -> whileLeading(backlogs::refresh));
         }
-        return new Leader(engine.watch(), engine.watch(), engine::activity, backlogs::latest, heartbeat);
+        return new Leader(engine.watch(), engine.watch(), engine::activity, backlogs::latestCounts, heartbeat);
     }
 
-    private Site site(WebPageAddress address) {
+    private Site createSite(WebPageAddress address) {
         var clusters = configuration.clusters().stream()
                 .map(ClusterSettings::inventory)
                 .toList();
@@ -205,11 +217,11 @@ final class Bot {
                 web.sessions(clock));
     }
 
-    private void begin(Connection service) {
+    private void openChat(Connection service) {
         try {
             service.open(engine);
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new CannotStart(service.title() + ": " + e.getMessage(), e);
+            throw new StartupException(service.title() + ": " + e.getMessage(), e);
         }
     }
 
@@ -234,7 +246,7 @@ final class Bot {
     }
 
     /// Only logs a failure, because a bot that cannot start would not serve the other clusters either.
-    private void warmUp() {
+    private void observeAtStart() {
         try {
             engine.observeAtStart().forEach(LOG::info);
         } catch (RuntimeException e) {
@@ -246,7 +258,7 @@ final class Bot {
 
     /// Runs `work` periodically, such as expiring undecided plans or processing messages that arrived at other bots.
     /// An error skips only one round, and a vote checks the expiry time itself.
-    private void every(Duration pause, String name, Runnable work) {
+    private void runPeriodically(Duration pause, String name, Runnable work) {
         var thread = Thread.ofVirtual().name(name).start(() -> {
             try {
                 while (true) {
@@ -275,11 +287,11 @@ final class Bot {
     }
 
     /// Records the incidents that this process has seen while the store was away.
-    void adopt(List<Incident> incidents) {
+    void adoptIncidents(List<Incident> incidents) {
         engine.watch().incidents().adopt(incidents);
     }
 
-    Map<ClusterName, Instant> quiets() {
+    Map<ClusterName, Instant> quietPeriods() {
         return engine.watch().quietEnds();
     }
 
@@ -290,7 +302,7 @@ final class Bot {
         return parked;
     }
 
-    private ClusterPorts watched(Access access, ClusterSettings cluster) {
+    private ClusterPorts connectCluster(Access access, ClusterSettings cluster) {
         var ports = access.into(cluster);
         ports.open().forEach(opened::push);
         return ClusterPorts.of(
@@ -300,25 +312,25 @@ final class Bot {
                 new SystemResolver());
     }
 
-    private PagingTargets paging() {
+    private PagingTargets openPaging() {
         try {
-            return open(new PagingWiring(configuration.paging())).toPaging(configuration.page());
+            return closeOnStop(new PagingWiring(configuration.paging())).toPaging(configuration.page());
         } catch (ConnectionBlocked e) {
-            throw new CannotStart("paging: " + e.getMessage() + "; " + e.advice(), e);
+            throw new StartupException("paging: " + e.getMessage() + "; " + e.advice(), e);
         }
     }
 
     /// Also writes the line to our own log. If systemd's journal is forwarded, that is another witness.
-    private CheckpointRecipients witness() {
+    private CheckpointRecipients openWitness() {
         var witnesses = configuration.witnesses();
-        var syslog = witnesses.syslog().map(at -> open(new Syslog(at)));
+        var syslog = witnesses.syslog().map(at -> closeOnStop(new SyslogSender(at)));
         return new CheckpointRecipients(witnesses.rooms(), line -> {
             LOG.info("{}", line);
             syslog.ifPresent(log -> log.send(line));
         });
     }
 
-    private <T extends AutoCloseable> T open(T part) {
+    private <T extends AutoCloseable> T closeOnStop(T part) {
         opened.push(part);
         return part;
     }

@@ -9,17 +9,17 @@ import java.util.function.Function;
 
 /// Creates the terminal chat from the configuration, without opening it.
 record ConsoleWiring(Configuration configuration, Clock clock) {
-    ConsoleChat chat(ChatSettings.Console console, Function<String, List<String>> completion) {
+    ConsoleChat createChat(ChatSettings.Console console, Function<String, List<String>> completion) {
         var allowAs = console.allowAs() ? ConsoleChat.AllowAs.ROOT : ConsoleChat.AllowAs.NOBODY;
         var logins = configuration.people();
         return new ConsoleChat(
                 new ConsoleChat.Settings(
-                        console.socket(), rooms(), allowAs, logins::resolveLogin, configuration.page()),
+                        console.socket(), consoleRooms(), allowAs, logins::resolveLogin, configuration.page()),
                 completion,
                 clock);
     }
 
-    List<String> rooms() {
+    List<String> consoleRooms() {
         return configuration.rooms().stream()
                 .filter(room -> room.startsWith("console:"))
                 .toList();

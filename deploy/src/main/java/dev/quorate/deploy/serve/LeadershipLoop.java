@@ -33,20 +33,25 @@ public final class LeadershipLoop {
     private final Access access;
     private final Clock clock;
     private final Runnable ready;
-    private final Web web;
-    private final Reloads reloads;
+    private final WebServer web;
+    private final ReloadTracker reloads;
     private final StorelessWatch storeless;
     private final Object starting = new Object();
     private final AtomicBoolean over = new AtomicBoolean();
-    private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
+    private final AtomicReference<@Nullable LeaderTurn> turn = new AtomicReference<>();
     private final AtomicReference<@Nullable StandbyListener> standbyListener = new AtomicReference<>();
 
     /// - `whenQuiet`: runs once the bot has stopped with nothing in progress
-    private record Turn(Bot bot, Runnable whenQuiet) {}
+    private record LeaderTurn(Bot bot, Runnable whenQuiet) {}
 
     /// - `ready`: called at the start of each turn as leader, once the bot is listening
     public LeadershipLoop(
-            Configuration configuration, Access access, Clock clock, Web web, Reloads reloads, Runnable ready) {
+            Configuration configuration,
+            Access access,
+            Clock clock,
+            WebServer web,
+            ReloadTracker reloads,
+            Runnable ready) {
         this.web = web;
         this.reloads = reloads;
         this.configuration = configuration;
@@ -58,31 +63,32 @@ public final class LeadershipLoop {
 
     /// Blocks until the loop is ended or a lone bot's disk fails. One of several bots takes all its turns in this
     /// call.
-    public void begin() throws CannotListen, InterruptedException {
+    public void run() throws CannotListen, InterruptedException {
         web.configure(
                 configuration.http(),
                 configuration.page().map(_ -> Site.standingBy()).orElse(Routes.NONE));
         switch (configuration.store()) {
             case StoreSettings.Sqlite sqlite -> serveAlone(sqlite);
-            case StoreSettings.Postgresql postgresql -> takeTurns(postgresql);
+            case StoreSettings.Postgresql postgresql -> serveWhenElected(postgresql);
         }
     }
 
     /// Finishes or parks the work in progress and gives up leadership. Any thread may call it.
-    public void end() {
+    public void stop() {
         over.set(true);
         endStandby();
         endTurn();
     }
 
-    /// Like `end`, for a process that keeps running. Waits for a turn that is just starting, so nothing stays open.
+    /// Like `stopBot`, for a process that keeps running. Waits for a turn that is just starting, so nothing stays
+    /// open.
     public void handOver() {
         synchronized (starting) {
-            end();
+            stop();
         }
     }
 
-    public boolean isOver() {
+    public boolean isStopped() {
         return over.get();
     }
 
@@ -95,12 +101,12 @@ public final class LeadershipLoop {
                 return;
             }
             journal = SqliteJournal.open(store.file());
-            start(OpenStore.alone(store, journal), () -> {});
+            startTurn(OpenStore.alone(store, journal), () -> {});
         }
         LOG.error("the bot ends: {}", journal.awaitFailure());
     }
 
-    private void start(OpenStore store, Runnable whenQuiet) throws CannotListen {
+    private void startTurn(OpenStore store, Runnable whenQuiet) throws CannotListen {
         synchronized (starting) {
             if (over.get()) {
                 store.journal().close();
@@ -108,26 +114,26 @@ public final class LeadershipLoop {
                 return;
             }
             web.pulse().starting();
-            var made = made(store, whenQuiet);
+            var made = createTurn(store, whenQuiet);
             turn.set(made);
             made.bot().start(() -> {
                 endStandby();
-                made.bot().adopt(storeless.takeIncidents());
+                made.bot().adoptIncidents(storeless.takeIncidents());
             });
             ready.run();
-            reloads.listening(configuration);
+            reloads.recordListening(configuration);
         }
     }
 
     /// If the bot cannot be created, nothing is in progress, so `whenQuiet` runs immediately.
-    private Turn made(OpenStore store, Runnable whenQuiet) {
+    private LeaderTurn createTurn(OpenStore store, Runnable whenQuiet) {
         try {
             store.mismatch().ifPresent(first -> {
-                throw new CannotStart("the record does not match its hashes, so the bot will not start: " + first
+                throw new StartupException("the record does not match its hashes, so the bot will not start: " + first
                         + " Keep this record as evidence. Then restore an intact backup, or set `store` to a"
                         + " new, empty one.");
             });
-            return new Turn(new Bot(configuration, store, access, clock, web, reloads), whenQuiet);
+            return new LeaderTurn(new Bot(configuration, store, access, clock, web, reloads), whenQuiet);
         } catch (RuntimeException e) {
             store.journal().close();
             whenQuiet.run();
@@ -136,12 +142,12 @@ public final class LeadershipLoop {
     }
 
     /// The next leader resumes the work that was in progress when a turn ended.
-    private void takeTurns(StoreSettings.Postgresql store) throws CannotListen, InterruptedException {
+    private void serveWhenElected(StoreSettings.Postgresql store) throws CannotListen, InterruptedException {
         try (var election = new LeaderElection(store, clock)) {
             while (!over.get()) {
-                var term = await(election);
+                var term = awaitLeadership(election);
                 try {
-                    start(term.open(), () -> election.giveBack(term));
+                    startTurn(term.open(), () -> election.giveBack(term));
                     LOG.warn("this bot leads no more: {}", term.awaitEnd());
                 } catch (StoreException e) {
                     LOG.warn("the turn did not begin, for the store did not do what was asked; another is tried", e);
@@ -159,7 +165,7 @@ public final class LeadershipLoop {
         }
     }
 
-    private LeaderElection.Term await(LeaderElection election) throws CannotListen, InterruptedException {
+    private LeaderElection.Term awaitLeadership(LeaderElection election) throws CannotListen, InterruptedException {
         var atOnce = election.lead();
         if (atOnce.isPresent()) {
             return atOnce.get();
@@ -168,10 +174,10 @@ public final class LeadershipLoop {
             var made = new StandbyListener(configuration, election.whileStandingBy(), election::leader, clock);
             standbyListener.set(made);
             made.listen();
-            reloads.listening(configuration);
+            reloads.recordListening(configuration);
         }
         var term = election.await(() -> standBy(election));
-        Optional.ofNullable(standbyListener.get()).ifPresent(StandbyListener::readToTheEnd);
+        Optional.ofNullable(standbyListener.get()).ifPresent(StandbyListener::relayLastMessages);
         return term;
     }
 
@@ -191,11 +197,11 @@ public final class LeadershipLoop {
     /// Ends the turn once, on a signal or on losing the lease. A second caller waits, because it goes on to end the
     /// process or to close the store that is needed to release the lease.
     private synchronized void endTurn() {
-        Optional.ofNullable(turn.getAndSet(null)).ifPresent(this::end);
+        Optional.ofNullable(turn.getAndSet(null)).ifPresent(this::stopBot);
     }
 
-    private void end(Turn turn) {
-        storeless.keepQuiets(turn.bot().quiets());
+    private void stopBot(LeaderTurn turn) {
+        storeless.keepQuietPeriods(turn.bot().quietPeriods());
         var parked = turn.bot().stop(PARKING);
         if (parked) {
             turn.whenQuiet().run();

@@ -43,16 +43,16 @@ final class SnapshotThread implements AutoCloseable {
         wirings = configuration.clusters().stream()
                 .map(cluster -> new SnapshotWiring(configuration.store().folder(), cluster, clock))
                 .toList();
-        var backups = new ArrayList<SnapshotPorts>();
+        var snapshots = new ArrayList<SnapshotPorts>();
         try {
             for (var at = 0; at < clusters.size(); at++) {
-                backups.add(wirings.get(at).createPorts(clusters.get(at).etcd()));
+                snapshots.add(wirings.get(at).createPorts(clusters.get(at).etcd()));
             }
         } catch (IOException e) {
-            throw new CannotStart(String.valueOf(e.getMessage()), e);
+            throw new StartupException(String.valueOf(e.getMessage()), e);
         }
         snapshotScheduler = engine.attachSnapshots(context -> new SnapshotScheduler(
-                backups, context, () -> !threads.isShutdown() && leads.getAsBoolean(), clock, threads));
+                snapshots, context, () -> !threads.isShutdown() && leads.getAsBoolean(), clock, threads));
     }
 
     void start() {
@@ -60,7 +60,7 @@ final class SnapshotThread implements AutoCloseable {
     }
 
     private void run() {
-        wirings.forEach(SnapshotThread::sweep);
+        wirings.forEach(SnapshotThread::removeLeftovers);
         try {
             while (!threads.isShutdown()) {
                 snapshotScheduler.tick();
@@ -73,7 +73,7 @@ final class SnapshotThread implements AutoCloseable {
         }
     }
 
-    private static void sweep(SnapshotWiring wiring) {
+    private static void removeLeftovers(SnapshotWiring wiring) {
         try {
             LocalRestoreTester.deleteLeftovers(wiring.restoreTestFolder());
         } catch (IOException e) {

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /// a chat that sends to any bot (Slack over HTTP).
 final class StandbyListener implements AutoCloseable {
     private final StandbyChatHandler handler;
-    private final List<ConsoleStandby> consoles;
+    private final List<StandbyConsole> consoles;
     private final List<Connection> services;
 
     /// Opens nothing yet.
@@ -27,14 +27,14 @@ final class StandbyListener implements AutoCloseable {
     StandbyListener(Configuration configuration, Store store, Supplier<Optional<String>> leader, Clock clock) {
         handler = new StandbyChatHandler(store.inbox(), configuration.people(), clock);
         consoles = configuration.chats().console().stream()
-                .map(console -> new ConsoleStandby(configuration, console, store, leader, clock))
+                .map(console -> new StandbyConsole(configuration, console, store, leader, clock))
                 .toList();
         var endpoints = new EndpointChooser(configuration.clusters().stream()
                 .map(cluster -> cluster.inventory())
                 .toList());
         var dependencies = new Dependencies(
                 store, configuration.people()::approvers, endpoints::chooseEndpoint, clock, configuration.page());
-        services = new ChatConnections(configuration.chats().services(), dependencies).standingBy();
+        services = new ChatConnectionFactory(configuration.chats().services(), dependencies).createForStandby();
     }
 
     /// Closes everything if it throws.
@@ -51,17 +51,17 @@ final class StandbyListener implements AutoCloseable {
     }
 
     List<ChatPort.Live> consoles() {
-        return consoles.stream().map(ConsoleStandby::chat).toList();
+        return consoles.stream().map(StandbyConsole::chat).toList();
     }
 
     /// Called when this bot becomes leader. `close` follows when the leader starts listening.
-    void readToTheEnd() {
-        consoles.forEach(ConsoleStandby::readToTheEnd);
+    void relayLastMessages() {
+        consoles.forEach(StandbyConsole::relayLastMessages);
     }
 
     @Override
     public void close() {
-        consoles.forEach(ConsoleStandby::close);
+        consoles.forEach(StandbyConsole::close);
         services.forEach(Connection::close);
     }
 }

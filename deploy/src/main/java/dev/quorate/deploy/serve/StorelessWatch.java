@@ -66,7 +66,7 @@ final class StorelessWatch implements AutoCloseable {
     }
 
     /// Keeps the periods that people set with `quiet` while this bot was the leader.
-    synchronized void keepQuiets(Map<ClusterName, Instant> ends) {
+    synchronized void keepQuietPeriods(Map<ClusterName, Instant> ends) {
         quiets = Map.copyOf(ends);
     }
 
@@ -88,40 +88,42 @@ final class StorelessWatch implements AutoCloseable {
         }
         isOn = true;
         try {
-            watch(consoles);
+            startWatching(consoles);
             LOG.warn("the store is away, so I watch the clusters without it");
         } catch (ConnectionBlocked | RuntimeException e) {
             LOG.error("I cannot watch the clusters without the store", e);
         }
     }
 
-    private void watch(List<ChatPort.Live> consoles) throws ConnectionBlocked {
+    private void startWatching(List<ChatPort.Live> consoles) throws ConnectionBlocked {
         var store = new MemoryAuditRecord().toStore();
         incidents = store.incidents();
         var paging = new PagingWiring(configuration.paging());
         opened.push(paging);
         quiets.forEach(new QuietPeriods(new WatchStore(store.outbox()), clock)::set);
-        var clusters = configuration.clusters().stream().map(this::readOnly).toList();
+        var clusters =
+                configuration.clusters().stream().map(this::connectReadOnly).toList();
         var engine = new Engine(
                 new EngineParts(clusters, Runbooks.all(), configuration.policy(), configuration.people(), store, clock),
                 configuration.watch().withoutStore(),
                 paging.toPaging(configuration.page()).withoutHeartbeat());
         opened.push(engine);
         var chats = new ArrayList<ChatPort>();
-        consoles.forEach(console -> chats.add(new CriticalOnly(console.chat(), console::tell)));
+        consoles.forEach(console -> chats.add(new CriticalOnlyChat(console.chat(), console::tell)));
         var dependencies = new Dependencies(
                 store, configuration.people()::approvers, engine::chooseEndpoint, clock, Optional.empty());
-        for (var service : new ChatConnections(configuration.chats().services(), dependencies).leading(engine)) {
+        for (var service :
+                new ChatConnectionFactory(configuration.chats().services(), dependencies).createForLeader(engine)) {
             opened.addLast(service);
             if (service.chat() instanceof ChatPort.Queued chat) {
-                chats.add(new CriticalOnly(chat.chat(), chat::tellUnstored));
+                chats.add(new CriticalOnlyChat(chat.chat(), chat::tellUnstored));
             }
         }
         engine.connect(chats);
         engine.watch().start();
     }
 
-    private ClusterPorts readOnly(ClusterSettings cluster) {
+    private ClusterPorts connectReadOnly(ClusterSettings cluster) {
         var ports = access.into(cluster);
         ports.open().forEach(opened::push);
         return ClusterPorts.of(
@@ -146,9 +148,9 @@ final class StorelessWatch implements AutoCloseable {
     }
 
     /// Without the store it is unknown what people have been told, so lesser incidents would be repeated.
-    private record CriticalOnly(String chat, BiConsumer<Place, Notice.Incident> room, Set<String> passed)
+    private record CriticalOnlyChat(String chat, BiConsumer<Place, Notice.Incident> room, Set<String> passed)
             implements ChatPort.Live {
-        CriticalOnly(String chat, BiConsumer<Place, Notice.Incident> room) {
+        CriticalOnlyChat(String chat, BiConsumer<Place, Notice.Incident> room) {
             this(chat, room, ConcurrentHashMap.newKeySet());
         }
 

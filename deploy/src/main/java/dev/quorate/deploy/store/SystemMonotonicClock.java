@@ -21,12 +21,12 @@ final class SystemMonotonicClock implements MonotonicClock {
     }
 
     @Override
-    public Duration atLeast() {
+    public Duration lowerBound() {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
     @Override
-    public synchronized Duration atMost() {
+    public synchronized Duration upperBound() {
         var count = System.nanoTime();
         var now = clock.now();
         var byCount = Duration.ofNanos(count - counted);

@@ -45,7 +45,7 @@ final class BackInTimeTest {
     Path folder;
 
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, new SystemClock());
-    private final Reloads reloads = new Reloads(new SystemClock());
+    private final ReloadTracker reloads = new ReloadTracker(new SystemClock());
     private String store = "store: sqlite:state/quorate.db";
     private Optional<Bot> running = Optional.empty();
 
@@ -69,14 +69,14 @@ final class BackInTimeTest {
     }
 
     private void start() throws CannotListen {
-        start(ConfigurationFile.read(config()), new Reloads(new SystemClock()));
+        start(ConfigurationFile.read(config()), new ReloadTracker(new SystemClock()));
     }
 
-    private void start(Configuration read, Reloads process) throws CannotListen {
+    private void start(Configuration read, ReloadTracker process) throws CannotListen {
         start(read, ServeParts.openSqlite(read), process);
     }
 
-    private void start(Configuration read, OpenStore open, Reloads process) throws CannotListen {
+    private void start(Configuration read, OpenStore open, ReloadTracker process) throws CannotListen {
         var bot = new Bot(
                 read,
                 open,
@@ -226,7 +226,7 @@ final class BackInTimeTest {
         var read = ConfigurationFile.read(config());
         start(read, reloads);
         var plan = approvedByBob();
-        var _ = reloads.begin(read);
+        var _ = reloads.beginReload(read);
         stop();
         sh("cp -a state copy");
         start(read, reloads);
@@ -273,7 +273,7 @@ final class BackInTimeTest {
 
             assertThat(quorate("record", "restore", backup).exit()).isZero();
             try (var election = new LeaderElection((StoreSettings.Postgresql) read.store(), new SystemClock())) {
-                start(read, election.await(() -> {}).open(), new Reloads(new SystemClock()));
+                start(read, election.await(() -> {}).open(), new ReloadTracker(new SystemClock()));
                 carolCannotStart(plan, RunState.VOID);
                 assertThat(run().last()).contains("older copy");
                 try (var record = OpenStore.forReading(read.store())) {

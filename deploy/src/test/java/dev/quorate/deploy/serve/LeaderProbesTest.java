@@ -65,9 +65,10 @@ final class LeaderProbesTest {
             var one = new Outbox.Outgoing(new Place("slack:C1", ""), new Notice.Answered("late"));
             journal.outbox().put(oldest, List.of(one));
             journal.outbox().put(oldest.plusSeconds(9), List.of(one, one));
-            var backlogs = new ChatBacklogs(List.of(new ScriptedChat("slack"), new ScriptedChat("discord")), journal);
-            backlogs.count();
-            assertThat(backlogs.latest())
+            var backlogs =
+                    new ChatBacklogCounter(List.of(new ScriptedChat("slack"), new ScriptedChat("discord")), journal);
+            backlogs.refresh();
+            assertThat(backlogs.latestCounts())
                     .containsExactly(
                             new Leader.Chat("slack", true, 3, Optional.of(oldest)),
                             new Leader.Chat("discord", true, 0, Optional.empty()));

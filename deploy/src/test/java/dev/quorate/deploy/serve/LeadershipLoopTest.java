@@ -42,8 +42,8 @@ final class LeadershipLoopTest {
                     throw new IllegalStateException("no turn is to begin");
                 };
                 var leadership = ServeParts.loop(configuration, none, clock, () -> {});
-                assertThatThrownBy(leadership::begin)
-                        .isInstanceOf(CannotStart.class)
+                assertThatThrownBy(leadership::run)
+                        .isInstanceOf(StartupException.class)
                         .hasMessageContaining("run forged has no proposal");
                 assertThat(other.lead()).isPresent();
             }
@@ -64,9 +64,9 @@ final class LeadershipLoopTest {
                 var led = new AtomicBoolean();
                 clock.pausing = () -> {
                     led.set(other.lead().isPresent());
-                    leadership.end();
+                    leadership.stop();
                 };
-                leadership.begin();
+                leadership.run();
                 assertThat(led).isTrue();
             }
         }

@@ -40,7 +40,7 @@ final class MonitoredBot implements AutoCloseable {
     final SettableClock clock = bot.clock;
     final SimulatedCluster cluster = bot.cluster;
     final ScriptedChat chat = bot.chat;
-    final Web web = new Web("1.2.3", clock);
+    final WebServer web = new WebServer("1.2.3", clock);
     final Heartbeat heartbeat = new Heartbeat(clock);
     final int port = freePort();
     final Engine engine;

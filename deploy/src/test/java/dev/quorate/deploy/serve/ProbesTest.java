@@ -59,9 +59,10 @@ final class ProbesTest {
         for (var name : List.of(folder.resolve("n").toString(), "@" + folder)) {
             try (var bot = new MonitoredBot(folder, "");
                     var systemd = new DatagramReceiver(name)) {
-                assertThat(Watchdog.of(Map.of("NOTIFY_SOCKET", name), bot.web.pulse()))
+                assertThat(SystemdWatchdog.of(Map.of("NOTIFY_SOCKET", name), bot.web.pulse()))
                         .isEmpty();
-                var watchdog = Watchdog.of(Map.of("NOTIFY_SOCKET", name, "WATCHDOG_USEC", "60000000"), bot.web.pulse())
+                var watchdog = SystemdWatchdog.of(
+                                Map.of("NOTIFY_SOCKET", name, "WATCHDOG_USEC", "60000000"), bot.web.pulse())
                         .orElseThrow();
                 watchdog.feed();
                 assertThat(systemd.next()).isEqualTo("WATCHDOG=1");

@@ -12,8 +12,8 @@ import dev.quorate.journal.SqliteJournal;
 final class ServeParts {
     private ServeParts() {}
 
-    static Web web() {
-        return new Web("unpackaged", new SystemClock());
+    static WebServer web() {
+        return new WebServer("unpackaged", new SystemClock());
     }
 
     static OpenStore openSqlite(Configuration configuration) {
@@ -22,10 +22,10 @@ final class ServeParts {
     }
 
     static Bot bot(Configuration configuration, OpenStore store, Access access, Clock clock) {
-        return new Bot(configuration, store, access, clock, web(), new Reloads(clock));
+        return new Bot(configuration, store, access, clock, web(), new ReloadTracker(clock));
     }
 
     static LeadershipLoop loop(Configuration configuration, Access access, Clock clock, Runnable ready) {
-        return new LeadershipLoop(configuration, access, clock, web(), new Reloads(clock), ready);
+        return new LeadershipLoop(configuration, access, clock, web(), new ReloadTracker(clock), ready);
     }
 }

@@ -80,7 +80,7 @@ final class ServedBot implements AutoCloseable {
 
     private void serve() {
         try {
-            served.begin();
+            served.run();
         } catch (CannotListen e) {
             throw new AssertionError(e);
         } catch (InterruptedException e) {
@@ -95,7 +95,7 @@ final class ServedBot implements AutoCloseable {
 
     /// Stops the bot from another thread, as a signal does.
     void end() {
-        served.end();
+        served.stop();
     }
 
     /// Returns whether the bot is waiting for its work in progress to finish.
@@ -166,7 +166,7 @@ final class ServedBot implements AutoCloseable {
 
     @Override
     public void close() {
-        served.end();
+        served.stop();
         serving.interrupt();
         try {
             if (!serving.join(Await.DEADLINE)) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ServedPageTest {
     private final SystemClock clock = new SystemClock();
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, clock);
-    private final Web web = ServeParts.web();
+    private final WebServer web = ServeParts.web();
     private final List<LeadershipLoop> loops = new ArrayList<>();
 
     @TempDir
@@ -97,12 +97,12 @@ final class ServedPageTest {
                 _ -> new Access.Ports(cluster, cluster, List.of()),
                 clock,
                 web,
-                new Reloads(clock),
+                new ReloadTracker(clock),
                 () -> ready.set(true));
         loops.add(loop);
         Thread.ofVirtual().start(() -> {
             try {
-                loop.begin();
+                loop.run();
             } catch (CannotListen | InterruptedException e) {
                 throw new AssertionError(e);
             }

@@ -21,6 +21,6 @@ public final class SimulatedBot {
             return new Access.Ports(cluster, cluster, List.of());
         };
         ServeParts.loop(ConfigurationFile.read(Path.of(arguments[0])), access, clock, () -> {})
-                .begin();
+                .run();
     }
 }

@@ -238,13 +238,13 @@ final class StandbyConsolesTest {
         }
 
         @Override
-        public Duration atLeast() {
+        public Duration lowerBound() {
             return Duration.ofNanos(System.nanoTime() - start);
         }
 
         @Override
-        public Duration atMost() {
-            return atLeast();
+        public Duration upperBound() {
+            return lowerBound();
         }
     }
 }

@@ -275,7 +275,7 @@ final class WatchedChatsTest {
 
         private void serve() {
             try {
-                loop.begin();
+                loop.run();
             } catch (CannotListen e) {
                 throw new AssertionError(e);
             } catch (InterruptedException _) {
@@ -285,7 +285,7 @@ final class WatchedChatsTest {
 
         @Override
         public void close() {
-            loop.end();
+            loop.stop();
             thread.interrupt();
             Await.until("the bot's end", () -> !thread.isAlive() && slack.openSockets() == 0);
         }

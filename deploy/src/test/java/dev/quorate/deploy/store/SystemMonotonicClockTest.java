@@ -18,33 +18,33 @@ final class SystemMonotonicClockTest {
     @Test
     void a_wall_clock_that_is_set_forward_makes_nobody_lead_too_early() {
         wall.now = wall.now.plus(HOUR);
-        assertThat(ticks.atLeast()).isLessThan(HOUR);
+        assertThat(ticks.lowerBound()).isLessThan(HOUR);
     }
 
     /// While a machine is suspended only the wall clock goes on.
     @Test
     void a_machine_that_was_suspended_knows_that_its_lease_is_over() {
         wall.now = wall.now.plus(HOUR);
-        assertThat(ticks.atMost()).isGreaterThanOrEqualTo(HOUR);
+        assertThat(ticks.upperBound()).isGreaterThanOrEqualTo(HOUR);
     }
 
     @Test
     void a_wall_clock_that_is_set_back_makes_no_lease_longer() {
         wall.now = wall.now.plus(HOUR);
-        var before = ticks.atMost();
+        var before = ticks.upperBound();
         wall.now = wall.now.minus(HOUR.multipliedBy(3));
-        var after = ticks.atMost();
+        var after = ticks.upperBound();
         assertThat(after).isGreaterThan(before);
         wall.now = wall.now.plus(HOUR);
-        assertThat(ticks.atMost()).isGreaterThanOrEqualTo(after.plus(HOUR));
+        assertThat(ticks.upperBound()).isGreaterThanOrEqualTo(after.plus(HOUR));
     }
 
     @Test
     void both_go_on_where_the_wall_clock_stands_still() {
-        var least = ticks.atLeast();
-        var most = ticks.atMost();
-        assertThat(ticks.atLeast()).isGreaterThan(least);
-        assertThat(ticks.atMost()).isGreaterThan(most);
+        var least = ticks.lowerBound();
+        var most = ticks.upperBound();
+        assertThat(ticks.lowerBound()).isGreaterThan(least);
+        assertThat(ticks.upperBound()).isGreaterThan(most);
     }
 
     private static final class WallClock implements Clock {

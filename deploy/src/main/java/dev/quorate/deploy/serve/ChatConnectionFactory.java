@@ -11,28 +11,28 @@ import java.util.List;
 import java.util.Optional;
 
 /// Creates the connections to the chat services, without opening them.
-record ChatConnections(List<ChatService> services, Dependencies dependencies) {
+record ChatConnectionFactory(List<ChatService> services, Dependencies dependencies) {
     private interface Connector {
-        Optional<Connection> to(ChatService service) throws IOException;
+        Optional<Connection> connect(ChatService service) throws IOException;
     }
 
-    List<Connection> leading(Engine engine) {
-        return by(service -> Optional.of(service.connect(dependencies, engine)));
+    List<Connection> createForLeader(Engine engine) {
+        return createAll(service -> Optional.of(service.connect(dependencies, engine)));
     }
 
-    List<Connection> standingBy() {
-        return by(service -> service.connectAsStandby(dependencies));
+    List<Connection> createForStandby() {
+        return createAll(service -> service.connectAsStandby(dependencies));
     }
 
-    private List<Connection> by(Connector connector) {
+    private List<Connection> createAll(Connector connector) {
         var connections = new ArrayList<Connection>();
         for (var service : services) {
             try {
-                connector.to(service).ifPresent(connections::add);
+                connector.connect(service).ifPresent(connections::add);
             } catch (ConnectionBlocked e) {
-                throw new CannotStart(e.getMessage() + "; " + e.advice(), e);
+                throw new StartupException(e.getMessage() + "; " + e.advice(), e);
             } catch (IOException e) {
-                throw new CannotStart(e.getMessage() + "; write it again", e);
+                throw new StartupException(e.getMessage() + "; write it again", e);
             }
         }
         return connections;

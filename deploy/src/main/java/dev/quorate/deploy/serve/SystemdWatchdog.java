@@ -11,31 +11,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Feeds systemd's watchdog for as long as `/healthz` would say ok. systemd restarts a bot that stops doing so.
-public final class Watchdog {
+public final class SystemdWatchdog {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SystemdWatchdog.class);
 
     /// A few feedings may be lost or late.
     private static final int FEEDINGS = 4;
 
-    private final NotifySocket systemd;
+    private final SystemdNotifySocket systemd;
     private final Duration limit;
     private final Pulse pulse;
 
-    private Watchdog(NotifySocket systemd, Duration limit, Pulse pulse) {
+    private SystemdWatchdog(SystemdNotifySocket systemd, Duration limit, Pulse pulse) {
         this.systemd = systemd;
         this.limit = limit;
         this.pulse = pulse;
     }
 
     /// Empty unless a unit with `WatchdogSec` has started the bot.
-    public static Optional<Watchdog> of(Map<String, String> environment, Pulse pulse) {
+    public static Optional<SystemdWatchdog> of(Map<String, String> environment, Pulse pulse) {
         var socket = environment.getOrDefault("NOTIFY_SOCKET", "");
         var micros = environment.getOrDefault("WATCHDOG_USEC", "");
         return socket.isEmpty() || !micros.matches("[1-9][0-9]{0,17}")
                 ? Optional.empty()
-                : Optional.of(new Watchdog(
-                        new NotifySocket(socket), Duration.of(Long.parseLong(micros), ChronoUnit.MICROS), pulse));
+                : Optional.of(new SystemdWatchdog(
+                        new SystemdNotifySocket(socket),
+                        Duration.of(Long.parseLong(micros), ChronoUnit.MICROS),
+                        pulse));
     }
 
     /// Uses a platform thread, because virtual ones wait while a start keeps all processors busy.

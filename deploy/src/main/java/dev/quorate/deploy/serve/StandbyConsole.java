@@ -22,24 +22,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The console of a standby bot. Its input goes to the leader, and it shows what the leader posts on its own console.
-final class ConsoleStandby implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ConsoleStandby.class);
+final class StandbyConsole implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StandbyConsole.class);
 
     /// The polling interval. A user who typed something waits this long.
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(300);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     private final ConsoleChat console;
     private final List<String> rooms;
     private final StandbyConsoleHandler engine;
     private final StandbyRelay relay;
     private final Supplier<Optional<String>> leader;
-    private final Thread looking =
-            Thread.ofVirtual().name("what the leader tells").unstarted(this::look);
+    private final Thread poller =
+            Thread.ofVirtual().name("what the leader tells").unstarted(this::pollUntilClosed);
     private boolean isAway;
     private boolean isLed = true;
     private boolean isOver;
 
-    ConsoleStandby(
+    StandbyConsole(
             Configuration configuration,
             ChatSettings.Console settings,
             Store store,
@@ -47,8 +47,8 @@ final class ConsoleStandby implements AutoCloseable {
             Clock clock) {
         var wiring = new ConsoleWiring(configuration, clock);
         var grammar = new Grammar(Runbooks.all());
-        this.console = wiring.chat(settings, grammar::complete);
-        this.rooms = wiring.rooms();
+        this.console = wiring.createChat(settings, grammar::complete);
+        this.rooms = wiring.consoleRooms();
         this.engine = new StandbyConsoleHandler(console, grammar, store.inbox(), leader, configuration.people(), clock);
         this.relay = new StandbyRelay(store.outbox(), console.chat(), console::show);
         this.leader = leader;
@@ -59,32 +59,32 @@ final class ConsoleStandby implements AutoCloseable {
     }
 
     void listen() throws CannotListen {
-        bring();
+        relayNewMessages();
         console.listen(engine);
-        looking.start();
+        poller.start();
     }
 
-    private void look() {
+    private void pollUntilClosed() {
         try {
             while (true) {
-                Thread.sleep(BETWEEN_LOOKS);
-                bring();
+                Thread.sleep(POLL_INTERVAL);
+                relayNewMessages();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private synchronized void bring() {
+    private synchronized void relayNewMessages() {
         if (isOver) {
             return;
         }
         try {
             if (relay.showNewEntries()) {
-                say("This console has missed some messages. What is missing here is on record: ask `status`.");
+                announce("This console has missed some messages. What is missing here is on record: ask `status`.");
             }
             if (isAway) {
-                say("This bot reads the store again.");
+                announce("This bot reads the store again.");
             }
             isAway = false;
         } catch (StoreException e) {
@@ -92,44 +92,44 @@ final class ConsoleStandby implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.error("what the leader tells was left out once", e);
         }
-        sayWhetherOneLeads();
+        reportLeaderChange();
     }
 
     /// Reports an outage once, not three times a second. An error caused by `close` interrupting a query is ignored.
     private void reportOutage(StoreException why) {
-        if (!isAway && !looking.isInterrupted()) {
+        if (!isAway && !poller.isInterrupted()) {
             LOG.warn("what the leader tells cannot be read", why);
-            say("This bot cannot read the store: " + why.getMessage()
+            announce("This bot cannot read the store: " + why.getMessage()
                     + ". What the bot that leads tells is shown here when it can.");
         }
         isAway = true;
     }
 
-    private void sayWhetherOneLeads() {
+    private void reportLeaderChange() {
         var now = leader.get();
         if (isLed && now.isEmpty()) {
-            say("No bot leads at the moment. One takes over within half a minute, unless the store is away, and"
+            announce("No bot leads at the moment. One takes over within half a minute, unless the store is away, and"
                     + " says here what became of the runs. Of what is typed until then only `stop` is kept.");
         } else if (!isLed && now.isPresent()) {
-            say(now.get() + ", leads from now on.");
+            announce(now.get() + ", leads from now on.");
         }
         isLed = now.isPresent();
     }
 
-    private void say(String text) {
+    private void announce(String text) {
         rooms.forEach(room -> console.tell(new Place(room, "announcement"), new Notice.Answered(text)));
     }
 
     /// Reads one last time when this bot becomes leader. No other bot posts after that, and this bot's own messages
     /// are for its own console.
-    synchronized void readToTheEnd() {
-        bring();
+    synchronized void relayLastMessages() {
+        relayNewMessages();
         isOver = true;
     }
 
     @Override
     public void close() {
-        looking.interrupt();
+        poller.interrupt();
         console.close();
     }
 }

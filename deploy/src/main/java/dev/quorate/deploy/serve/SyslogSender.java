@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /// Sends lines to a log on another machine: syslog over UDP, facility auth, severity info. Lost lines are not resent.
 /// Sending is asynchronous, because the host lookup is slow while no name server answers.
-final class Syslog implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Syslog.class);
+final class SyslogSender implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SyslogSender.class);
     private static final String TAG = "quorate: %msg";
     private static final Duration LAST_LINES = Duration.ofSeconds(2);
     private static final int MOST_WAITING = 100;
@@ -33,12 +33,12 @@ final class Syslog implements AutoCloseable {
             new ArrayBlockingQueue<>(MOST_WAITING),
             Thread.ofPlatform().daemon().name("syslog").factory());
 
-    Syslog(InetSocketAddress at) {
+    SyslogSender(InetSocketAddress at) {
         this(at, new SyslogAppender());
     }
 
     /// The appender looks the host up when it starts.
-    Syslog(InetSocketAddress at, SyslogAppender appender) {
+    SyslogSender(InetSocketAddress at, SyslogAppender appender) {
         this.appender = appender;
         this.at = at;
         appender.setContext(context);

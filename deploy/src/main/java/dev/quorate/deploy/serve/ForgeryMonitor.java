@@ -10,43 +10,43 @@ import org.slf4j.LoggerFactory;
 
 /// Checks for rows that no bot wrote. Each case is logged. The rooms are notified at most once an hour, so that a
 /// forger cannot flood them.
-final class Forgeries {
-    private static final Logger LOG = LoggerFactory.getLogger(Forgeries.class);
+final class ForgeryMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(ForgeryMonitor.class);
     private static final Duration QUIET = Duration.ofHours(1);
 
     private final SqlJournal journal;
     private final Consumer<String> rooms;
     private final Clock clock;
-    private Optional<Duration> told = Optional.empty();
+    private Optional<Duration> lastReported = Optional.empty();
 
     /// - `rooms`: posts to all rooms
-    Forgeries(SqlJournal journal, Consumer<String> rooms, Clock clock) {
+    ForgeryMonitor(SqlJournal journal, Consumer<String> rooms, Clock clock) {
         this.journal = journal;
         this.rooms = rooms;
         this.clock = clock;
     }
 
-    void lookAtDeliveries() {
+    void checkDeliveries() {
         journal.forgedDeliveries()
-                .forEach(found -> tell(
+                .forEach(found -> reportForgery(
                         found,
                         "It counts as nobody's. See who can write the database; if it is one of our bots, give all of"
                                 + " them the same store-key-file."));
     }
 
-    void lookAtRecord() {
+    void checkAuditRecord() {
         journal.forgedEvent()
-                .ifPresent(found -> tell(
+                .ifPresent(found -> reportForgery(
                         found,
                         "It counts for nothing, and nothing runs until it is taken out: `quorate record verify` names"
                                 + " it. See who can write the database."));
     }
 
-    private synchronized void tell(String found, String advice) {
+    private synchronized void reportForgery(String found, String advice) {
         LOG.error("somebody wrote into the database past the bots: {}", found);
         var now = clock.elapsed();
-        if (told.filter(last -> now.minus(last).compareTo(QUIET) < 0).isEmpty()) {
-            told = Optional.of(now);
+        if (lastReported.filter(last -> now.minus(last).compareTo(QUIET) < 0).isEmpty()) {
+            lastReported = Optional.of(now);
             rooms.accept("Somebody wrote into my database past the bots. " + found + " " + advice);
         }
     }

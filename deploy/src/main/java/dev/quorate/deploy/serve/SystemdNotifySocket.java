@@ -16,21 +16,21 @@ import java.nio.charset.StandardCharsets;
 
 /// The socket on which systemd listens to a service; see sd_notify(3). It takes Unix datagrams, which Java's own
 /// sockets cannot send, so this calls the C library of 64-bit Linux.
-final class NotifySocket {
+final class SystemdNotifySocket {
 
     private static final short AF_UNIX = 1;
     private static final int SOCK_DGRAM = 2;
     private static final int MSG_DONTWAIT = 0x40;
 
     private final MethodHandle socket =
-            function("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
-    private final MethodHandle sendto = function(
+            findCFunction("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
+    private final MethodHandle sendto = findCFunction(
             "sendto", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT));
-    private final MethodHandle close = function("close", FunctionDescriptor.ofVoid(JAVA_INT));
+    private final MethodHandle close = findCFunction("close", FunctionDescriptor.ofVoid(JAVA_INT));
     private final String name;
 
     /// `name` is a path, or an abstract name after `@`.
-    NotifySocket(String name) {
+    SystemdNotifySocket(String name) {
         this.name = name;
     }
 
@@ -38,7 +38,7 @@ final class NotifySocket {
     void send(String state) throws IOException {
         boolean sent;
         try (var arena = Arena.ofConfined()) {
-            sent = send(arena.allocateFrom(JAVA_BYTE, state.getBytes(StandardCharsets.UTF_8)), address(arena));
+            sent = send(arena.allocateFrom(JAVA_BYTE, state.getBytes(StandardCharsets.UTF_8)), socketAddress(arena));
         } catch (Throwable e) {
             throw new IOException("cannot call the C library", e);
         }
@@ -62,7 +62,7 @@ final class NotifySocket {
     }
 
     /// A `sockaddr_un`, no longer than its name.
-    private MemorySegment address(Arena arena) {
+    private MemorySegment socketAddress(Arena arena) {
         var path = name.replaceFirst("^@", "\0").getBytes(StandardCharsets.UTF_8);
         var address = arena.allocate(Short.BYTES + (long) path.length, Short.BYTES);
         address.set(JAVA_SHORT, 0, AF_UNIX);
@@ -71,7 +71,7 @@ final class NotifySocket {
     }
 
     @SuppressWarnings("restricted") // The jar's manifest enables native access.
-    private static MethodHandle function(String name, FunctionDescriptor signature) {
+    private static MethodHandle findCFunction(String name, FunctionDescriptor signature) {
         var linker = Linker.nativeLinker();
         return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature);
     }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /// The state that survives a reload: the outcome of the last reload, and the audit record's last event.
 /// It calls nothing under its lock, so any thread may use it at any time.
-public final class Reloads {
+public final class ReloadTracker {
     private static final Duration REMINDER = Duration.ofHours(1);
     private static final int LONGEST_CAUSE = 400;
 
@@ -26,52 +26,52 @@ public final class Reloads {
     private static final Duration AT_ONCE = Duration.ofSeconds(30);
 
     private final Clock clock;
-    private Optional<Configuration> proven = Optional.empty();
+    private Optional<Configuration> lastWorking = Optional.empty();
     private Optional<Attempt> attempt = Optional.empty();
     private Optional<Failure> failure = Optional.empty();
-    private Optional<Left> left = Optional.empty();
+    private Optional<LastEvent> left = Optional.empty();
 
     /// When the rooms last heard of a failure, and of which; empty if they know of none.
-    private Optional<Told> told = Optional.empty();
+    private Optional<AnnouncedFailure> announced = Optional.empty();
 
     /// - `givenUp`: whether the bot is going back to the configuration from before
     private record Attempt(Configuration wanted, boolean givenUp, CompletableFuture<List<String>> outcome) {}
 
     private record Failure(Instant at, List<String> causes) {}
 
-    private record Told(Failure failure, Duration at) {}
+    private record AnnouncedFailure(Failure failure, Duration at) {}
 
-    private record Left(AuditCheckpoint end, Duration at) {}
+    private record LastEvent(AuditCheckpoint end, Duration at) {}
 
-    public Reloads(Clock clock) {
+    public ReloadTracker(Clock clock) {
         this.clock = clock;
     }
 
     /// Returns the causes why it was not applied, or none. They are known once a bot listens again.
-    public synchronized Future<List<String>> begin(Configuration wanted) {
+    public synchronized Future<List<String>> beginReload(Configuration wanted) {
         var outcome = new CompletableFuture<List<String>>();
         attempt = Optional.of(new Attempt(wanted, false, outcome));
         return outcome;
     }
 
     /// Notes that the file is not in force.
-    public synchronized void failed(List<String> causes) {
+    public synchronized void recordFailure(List<String> causes) {
         failure = Optional.of(new Failure(clock.now(), List.copyOf(causes)));
     }
 
     /// Notes that no bot came up with `tried`. Returns the last other configuration with which one did.
     public synchronized Optional<Configuration> giveUp(Configuration tried, String cause) {
-        var before = proven.filter(one -> !one.equals(tried));
+        var before = lastWorking.filter(one -> !one.equals(tried));
         if (before.isPresent()) {
-            failed(List.of(cause));
+            recordFailure(List.of(cause));
             attempt = attempt.map(one -> one.wanted().equals(tried) ? new Attempt(tried, true, one.outcome()) : one);
         }
         return before;
     }
 
     /// Notes that a bot listens with this configuration, as the leader or as a standby.
-    synchronized void listening(Configuration now) {
-        proven = Optional.of(now);
+    synchronized void recordListening(Configuration now) {
+        lastWorking = Optional.of(now);
         attempt.filter(one -> one.givenUp() || one.wanted().equals(now)).ifPresent(one -> {
             failure = failure.filter(_ -> one.givenUp());
             one.outcome().complete(failure.map(Failure::causes).orElse(List.of()));
@@ -80,13 +80,13 @@ public final class Reloads {
     }
 
     /// Notes the last event of a bot that has stopped.
-    synchronized void leave(AuditCheckpoint end) {
-        left = Optional.of(new Left(end, clock.elapsed()));
+    synchronized void recordLastEvent(AuditCheckpoint end) {
+        left = Optional.of(new LastEvent(end, clock.elapsed()));
     }
 
     /// Returns that event to the next bot.
-    synchronized Optional<AuditCheckpoint> leftAt() {
-        return left.map(Left::end);
+    synchronized Optional<AuditCheckpoint> lastEvent() {
+        return left.map(LastEvent::end);
     }
 
     /// Whether this is the last event of a bot that was stopped for a reload just now.
@@ -98,16 +98,16 @@ public final class Reloads {
     }
 
     /// Returns what `status` says until a reload succeeds.
-    synchronized Optional<String> warning() {
+    synchronized Optional<String> statusWarning() {
         return failure.map(last -> "My configuration was not reloaded at " + Utc.day(last.at())
                 + ". The people and rules from before still apply.\n"
                 + TextEscaper.truncate(
-                        TextEscaper.escapeLine(forRooms(last.causes().getFirst())), LONGEST_CAUSE)
+                        TextEscaper.escapeLine(hideConfigValues(last.causes().getFirst())), LONGEST_CAUSE)
                 + "\nWhen that is fixed, run `systemctl reload quorate` on my host.");
     }
 
     /// A mistake in the file can quote its value, and that may be a token which was pasted in the place of a path.
-    private static String forRooms(String cause) {
+    private static String hideConfigValues(String cause) {
         var mistake = PLACE_IN_FILE.matcher(cause);
         return mistake.lookingAt()
                 ? "The file has a mistake at " + mistake.group() + ". My log says what it is."
@@ -115,11 +115,11 @@ public final class Reloads {
     }
 
     /// Returns what the rooms have not heard yet: a failure, its hourly reminder, or that it is over.
-    synchronized Optional<String> news() {
+    synchronized Optional<String> takeAnnouncement() {
         var now = clock.elapsed();
-        var before = told;
+        var before = announced;
         if (failure.isEmpty()) {
-            told = Optional.empty();
+            announced = Optional.empty();
             return before.map(_ -> "My configuration is reloaded now.");
         }
         if (before.filter(last -> failure.get().equals(last.failure()))
@@ -127,7 +127,7 @@ public final class Reloads {
                 .isPresent()) {
             return Optional.empty();
         }
-        told = Optional.of(new Told(failure.get(), now));
-        return warning();
+        announced = Optional.of(new AnnouncedFailure(failure.get(), now));
+        return statusWarning();
     }
 }

@@ -10,22 +10,22 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Counts what waits for each chat ahead of time, so that a scrape never waits for the store.
-final class ChatBacklogs {
+final class ChatBacklogCounter {
 
     private final List<ChatPort> chats;
     private final SqlJournal journal;
     private final Map<String, Undelivered> counted = new ConcurrentHashMap<>();
 
-    ChatBacklogs(List<ChatPort> chats, SqlJournal journal) {
+    ChatBacklogCounter(List<ChatPort> chats, SqlJournal journal) {
         this.chats = List.copyOf(chats);
         this.journal = journal;
     }
 
-    void count() {
+    void refresh() {
         chats.forEach(chat -> counted.put(chat.chat(), journal.undelivered(chat.chat())));
     }
 
-    List<Leader.Chat> latest() {
+    List<Leader.Chat> latestCounts() {
         return chats.stream()
                 .map(chat -> {
                     var backlog = counted.getOrDefault(chat.chat(), new Undelivered(0, Optional.empty()));

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// The HTTP listener of the process. It outlives reloads and turns as leader; only its routes change.
-public final class Web implements AutoCloseable {
+public final class WebServer implements AutoCloseable {
 
     private final AtomicReference<Routes> leading = new AtomicReference<>(Routes.NONE);
     private Optional<Sessions> sessions = Optional.empty();
@@ -29,7 +29,7 @@ public final class Web implements AutoCloseable {
     private final Pulse pulse;
     private final Monitoring monitoring;
 
-    public Web(String version, Clock clock) {
+    public WebServer(String version, Clock clock) {
         pulse = new Pulse(clock);
         monitoring = new Monitoring(pulse, version, clock);
     }
@@ -43,8 +43,8 @@ public final class Web implements AutoCloseable {
     ///
     /// - `routes`: answered also while the bot starts, reloads or stands by
     synchronized void configure(Optional<HttpSettings> now, Routes routes) {
-        var all =
-                now.map(http -> monitoring.routes(admission(http)).and(routes)).orElse(routes);
+        var all = now.map(http -> monitoring.routes(accessRules(http)).and(routes))
+                .orElse(routes);
         var moves = !now.map(HttpSettings::listen).equals(settings.map(HttpSettings::listen));
         // The old address must not answer by the rules for the new one.
         if (moves) {
@@ -53,13 +53,13 @@ public final class Web implements AutoCloseable {
         always = all;
         now.ifPresent(http -> names = http.ownHostNames());
         if (moves) {
-            listener = now.map(this::open);
+            listener = now.map(this::openListener);
         }
         settings = now;
     }
 
     /// Answers these routes before the others, until the result is closed.
-    AutoCloseable whileLeading(Routes routes) {
+    AutoCloseable addLeaderRoutes(Routes routes) {
         leading.set(routes);
         return () -> leading.compareAndSet(routes, Routes.NONE);
     }
@@ -70,27 +70,27 @@ public final class Web implements AutoCloseable {
         return sessions.orElseThrow();
     }
 
-    private static Monitoring.Admission admission(HttpSettings http) {
+    private static Monitoring.Admission accessRules(HttpSettings http) {
         return new Monitoring.Admission(
                 http.listen().getAddress().isLoopbackAddress() && http.url().isEmpty(),
-                http.tokens().metrics().map(Web::token),
-                http.tokens().alerts().map(Web::token));
+                http.tokens().metrics().map(WebServer::readToken),
+                http.tokens().alerts().map(WebServer::readToken));
     }
 
-    private static Token token(SecretFile file) {
+    private static Token readToken(SecretFile file) {
         try {
             return file.as(Token::new);
         } catch (IOException e) {
-            throw new CannotStart(e.getMessage() + "; write it again", e);
+            throw new StartupException(e.getMessage() + "; write it again", e);
         }
     }
 
-    private HttpListener open(HttpSettings http) {
+    private HttpListener openListener(HttpSettings http) {
         try {
             return HttpListener.open(
                     http.listen(), () -> names, () -> leading.get().and(always));
         } catch (IOException e) {
-            throw new CannotStart(
+            throw new StartupException(
                     "cannot listen at " + http.formatAddress() + ": " + e.getMessage()
                             + ". Free that port, or change `http.listen`.",
                     e);

@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// What a syslog daemon on this machine gets.
-final class SyslogTest {
+final class SyslogSenderTest {
     /// Facility auth (4), severity info (6).
     private static final String PRIORITY = "<" + (4 * 8 + 6) + ">";
 
     @Test
     void a_line_arrives_as_one_message_of_the_facility_auth() throws IOException {
         try (var daemon = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-                var syslog = new Syslog(InetSocketAddress.createUnresolved("127.0.0.1", daemon.getLocalPort()))) {
+                var syslog = new SyslogSender(InetSocketAddress.createUnresolved("127.0.0.1", daemon.getLocalPort()))) {
             syslog.send("checkpoint 107:1d4e2367ab of the record");
             syslog.send("checkpoint 140:93aa02cd18 of the record");
             assertThat(received(daemon))
@@ -44,7 +44,7 @@ final class SyslogTest {
             }
         };
         try (var daemon = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-                var syslog = new Syslog(
+                var syslog = new SyslogSender(
                         InetSocketAddress.createUnresolved("127.0.0.1", daemon.getLocalPort()), slowLookup)) {
             syslog.send("checkpoint 107:1d4e2367ab of the record");
             assertThat(nameServerAnswers.complete(true))

@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Recovers a starting engine from the audit record, and warns if the store was rolled back to an older copy.
-record Takeover(SqlJournal journal, Bookmark bookmark, Reloads reloads) implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
+record AuditRecordTakeover(SqlJournal journal, Bookmark bookmark, ReloadTracker reloads) implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditRecordTakeover.class);
 
     /// Nobody is at a console while the bot starts, so `status` repeats the news.
     private static final Duration IN_STATUS = Duration.ofDays(1);
 
     /// Clears the evidence of a rollback last, so that it is found again after a crash in between.
     void recover(Engine engine, Clock clock) {
-        var lost = LostEvents.in(journal, bookmark, reloads.leftAt());
+        var lost = LostEvents.in(journal, bookmark, reloads.lastEvent());
         if (lost.isPresent()) {
             LOG.warn("the record has gone back in time: {}", lost.get());
             engine.announce("My record has gone back in time. " + lost.get()
@@ -40,6 +40,6 @@ record Takeover(SqlJournal journal, Bookmark bookmark, Reloads reloads) implemen
 
     @Override
     public void close() {
-        bookmark.kept().ifPresent(reloads::leave);
+        bookmark.kept().ifPresent(reloads::recordLastEvent);
     }
 }
