@@ -5,7 +5,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.cli.io.UsageException;
-import dev.quorate.deploy.setup.CannotSetUp;
+import dev.quorate.deploy.setup.SetupException;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.deploy.yaml.InvalidValue;
 import java.io.PrintStream;
@@ -35,7 +35,7 @@ public final class Cli {
                     + "\nUsage and examples: " + e.helpCommand());
         } catch (InvalidValue e) {
             return commandOutput.usageError(String.join("\n", e.lines()));
-        } catch (CannotSetUp e) {
+        } catch (SetupException e) {
             commandOutput.fail(TextEscaper.escapeLine(String.valueOf(e.getMessage())));
             return e.isMisuse() ? ExitCode.USAGE : ExitCode.BAD;
         } catch (RuntimeException | Error e) {

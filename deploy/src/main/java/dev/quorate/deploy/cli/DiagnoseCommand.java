@@ -11,7 +11,7 @@ import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Operand;
 import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
-import dev.quorate.deploy.setup.CannotSetUp;
+import dev.quorate.deploy.setup.SetupException;
 import java.util.Optional;
 
 /// `quorate diagnose`: the chat's `diagnose` without a bot. An empty `member` means all members.
@@ -37,7 +37,7 @@ public record DiagnoseCommand(ObservationOptions call, Optional<String> member, 
     }
 
     @Override
-    public int run() throws InterruptedException, CannotSetUp {
+    public int run() throws InterruptedException, SetupException {
         var named = member.map(word -> Url.parse(word).map(Url::brief).orElse(word));
         if (named.filter(word -> !Address.isValid(word)).isPresent()) {
             return streams.usageError("MEMBER is a name, an address or a hex id, such as 10.0.1.2.");

@@ -2,7 +2,7 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Option;
-import dev.quorate.deploy.setup.Hints;
+import dev.quorate.deploy.setup.ConnectionOptions;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -28,8 +28,8 @@ final class EtcdOptions {
 
     private EtcdOptions() {}
 
-    static Hints parse(Arguments given) {
-        return new Hints(
+    static ConnectionOptions parse(Arguments given) {
+        return new ConnectionOptions(
                 given.get(ENDPOINTS),
                 given.get(INVENTORY),
                 given.get(CERTS),

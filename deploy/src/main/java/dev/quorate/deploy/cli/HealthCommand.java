@@ -6,7 +6,7 @@ import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Operand;
 import dev.quorate.deploy.cli.io.Usage;
-import dev.quorate.deploy.setup.CannotSetUp;
+import dev.quorate.deploy.setup.SetupException;
 import java.util.Optional;
 
 /// `quorate health`: the chat's `health` without a bot, for the configuration's clusters or for any endpoint.
@@ -24,7 +24,7 @@ record HealthCommand(ObservationOptions call, Clock clock, CommandOutput streams
             .withExamples("health", "health --endpoints 10.0.1.1:2379 --watch");
 
     @Override
-    public int run() throws InterruptedException, CannotSetUp {
+    public int run() throws InterruptedException, SetupException {
         return new StandaloneQuestion(new HealthQuestion(), Optional.empty(), call, clock, streams).run();
     }
 }

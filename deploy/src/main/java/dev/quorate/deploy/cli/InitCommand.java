@@ -10,9 +10,9 @@ import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.setup.CannotSetUp;
-import dev.quorate.deploy.setup.Hints;
-import dev.quorate.deploy.setup.Setup;
+import dev.quorate.deploy.setup.ConnectionOptions;
+import dev.quorate.deploy.setup.SetupException;
+import dev.quorate.deploy.setup.SetupWizard;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,34 +48,35 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                     "init --inventory hosts.ini --people alice,bob,carol");
 
     @Override
-    public int run() throws InterruptedException, CannotSetUp {
+    public int run() throws InterruptedException, SetupException {
         JavaLoggingBridge.redirect();
-        var config = given.get(CONFIG).orElse(Setup.isRoot() ? Usage.CONFIG : Path.of("quorate.yaml"));
-        var setup = new Setup(config, config.equals(Usage.CONFIG), setupChoices(), System.getenv(), streams.dialog());
+        var config = given.get(CONFIG).orElse(SetupWizard.isRoot() ? Usage.CONFIG : Path.of("quorate.yaml"));
+        var setup =
+                new SetupWizard(config, config.equals(Usage.CONFIG), setupChoices(), System.getenv(), streams.dialog());
         streams.print(List.of("Looking for etcd ..."));
-        var written = setup.write(discoveryHints(), clock);
+        var result = setup.write(discoveryHints(), clock);
         var read = ConfigurationFile.read(config);
         var check = new CheckCommand(Optional.of(config), List.of(), false, clock, streams);
         // Skips premature findings: the hosts do not have the new key yet, and the service creates the console's
         // folder.
-        check.print(check.runChecks(withoutLogins(read, written.tunneled()), Optional.empty()).stream()
+        check.print(check.runChecks(withoutLogins(read, result.tunneled()), Optional.empty()).stream()
                 .filter(finding -> !finding.what().startsWith("host ")
-                        && !(written.forService() && finding.what().startsWith("console ")))
+                        && !(result.forService() && finding.what().startsWith("console ")))
                 .toList());
         return streams.print(
-                describeNextSteps(written, config, given.get(SSH_USER).isPresent()));
+                describeNextSteps(result, config, given.get(SSH_USER).isPresent()));
     }
 
-    private Hints discoveryHints() {
-        var hints = EtcdOptions.parse(given);
+    private ConnectionOptions discoveryHints() {
+        var connectionOptions = EtcdOptions.parse(given);
         return given.get(ENDPOINT)
                 .filter(word -> !word.isEmpty())
-                .map(hints::at)
-                .orElse(hints);
+                .map(connectionOptions::withEndpoint)
+                .orElse(connectionOptions);
     }
 
-    private Setup.Choices setupChoices() {
-        return new Setup.Choices(
+    private SetupWizard.Choices setupChoices() {
+        return new SetupWizard.Choices(
                 given.get(NAME),
                 given.get(PEOPLE),
                 given.get(SSH_USER),
@@ -101,9 +102,9 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                 read.paging());
     }
 
-    private static List<String> describeNextSteps(Setup.Written written, Path config, boolean hasUser) {
+    private static List<String> describeNextSteps(SetupWizard.Result result, Path config, boolean hasUser) {
         var lines = new ArrayList<String>();
-        written.grant()
+        result.grant()
                 .ifPresent(command -> lines.addAll(List.of(
                         "",
                         "I have changed no host. Run the next command on this machine. It gives the bot root on the"
@@ -113,18 +114,17 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                                         : "it adds the user quorate-bot, and allows it")
                                 + " sudo without a password. The key works only from the address that each host sees"
                                 + " now."
-                                + (written.hasJumpHosts()
+                                + (result.hasJumpHosts()
                                         ? " A jump host gets the user quorate-jump, who can only forward to these"
                                                 + " hosts."
                                         : ""),
                         "  " + command)));
         lines.addAll(List.of(
                 "",
-                "This starts the bot; `"
-                        + (written.forService() ? "quorate chat" : Usage.commandLineFor("chat", config))
+                "This starts the bot; `" + (result.forService() ? "quorate chat" : Usage.commandLineFor("chat", config))
                         + "` talks to it:",
-                written.forService()
-                        ? "  sudo systemctl enable --now quorate && for login in " + String.join(" ", written.people())
+                result.forService()
+                        ? "  sudo systemctl enable --now quorate && for login in " + String.join(" ", result.people())
                                 + "; do sudo usermod -aG quorate $login; done   # they must log in again"
                         : "  " + Usage.commandLineFor("serve", config),
                 "",

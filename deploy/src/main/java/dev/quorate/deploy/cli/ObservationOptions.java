@@ -2,7 +2,7 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Option;
-import dev.quorate.deploy.setup.Hints;
+import dev.quorate.deploy.setup.ConnectionOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// What `health` and `diagnose` observe, and how they print it. `config` is empty where none was named.
 public record ObservationOptions(
-        Optional<Path> config, Optional<String> cluster, Hints hints, boolean watch, boolean json) {
+        Optional<Path> config, Optional<String> cluster, ConnectionOptions hints, boolean watch, boolean json) {
     private static final Option<Boolean> WATCH = Option.flag("--watch", "Look every 2 s, and print each change.");
 
     static final List<Option<?>> ALL = Stream.concat(

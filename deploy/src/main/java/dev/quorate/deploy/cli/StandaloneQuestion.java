@@ -25,9 +25,9 @@ import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.lint.EndpointObserver;
-import dev.quorate.deploy.setup.CannotSetUp;
-import dev.quorate.deploy.setup.Discovery;
-import dev.quorate.deploy.setup.Setup;
+import dev.quorate.deploy.setup.ClusterDiscovery;
+import dev.quorate.deploy.setup.SetupException;
+import dev.quorate.deploy.setup.SetupWizard;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
@@ -64,17 +64,17 @@ record StandaloneQuestion(
         }
     }
 
-    int run() throws InterruptedException, CannotSetUp {
+    int run() throws InterruptedException, SetupException {
         JavaLoggingBridge.redirect();
         var endpoint = call.cluster().filter(word -> word.matches("localhost|.*[.:].*"));
-        var unconfigured = call.config().isEmpty() && Setup.isFree(Usage.CONFIG);
+        var unconfigured = call.config().isEmpty() && SetupWizard.isFree(Usage.CONFIG);
         if (call.hints().namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
-            var hints = call.hints()
+            var connectionOptions = call.hints()
                     .endpoints()
                     .or(() -> endpoint)
-                    .map(call.hints()::at)
+                    .map(call.hints()::withEndpoint)
                     .orElse(call.hints());
-            return run(new Discovery(hints, System.getenv(), streams.dialog(), clock).find());
+            return run(new ClusterDiscovery(connectionOptions, System.getenv(), streams.dialog(), clock).find());
         }
         var config = call.config().orElse(Usage.CONFIG);
         try {
@@ -91,7 +91,7 @@ record StandaloneQuestion(
         }
     }
 
-    private int run(Discovery.Found found) throws InterruptedException {
+    private int run(ClusterDiscovery.FoundCluster found) throws InterruptedException {
         try (var etcd = new EtcdByGeneration(found.access(), clock)) {
             return answerForClusters(List.of(new ConnectedCluster(
                     new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),

@@ -25,31 +25,31 @@ final class LocalEtcd {
     private LocalEtcd() {}
 
     /// Returns the settings as etcdctl variables. A member's peer certificate also works as a client certificate.
-    static Map<String, String> variables() {
+    static Map<String, String> readVariables() {
         return ProcessHandle.allProcesses()
-                .filter(process -> read(process, "comm").equals("etcd\n"))
+                .filter(process -> readProcFile(process, "comm").equals("etcd\n"))
                 .findFirst()
-                .map(LocalEtcd::variables)
+                .map(LocalEtcd::readVariables)
                 .orElse(Map.of());
     }
 
-    static Map<String, String> variables(ProcessHandle etcd) {
-        var words = settings(etcd);
+    static Map<String, String> readVariables(ProcessHandle etcd) {
+        var words = readSettings(etcd);
         var variables = new HashMap<String, String>();
-        SETTINGS.forEach(
-                (name, setting) -> value(words, setting).ifPresent(found -> variables.put("ETCDCTL_" + name, found)));
+        SETTINGS.forEach((name, setting) ->
+                findValue(words, setting).ifPresent(found -> variables.put("ETCDCTL_" + name, found)));
         return variables;
     }
 
     /// A configuration file comes first, because etcd then reads nothing else.
-    private static String settings(ProcessHandle process) {
-        var words = read(process, "cmdline") + read(process, "environ");
-        return value(words, "config.file")
-                .map(file -> asFlags(read(process, file.startsWith("/") ? "root" + file : "cwd/" + file)))
+    private static String readSettings(ProcessHandle process) {
+        var words = readProcFile(process, "cmdline") + readProcFile(process, "environ");
+        return findValue(words, "config.file")
+                .map(file -> configToFlags(readProcFile(process, file.startsWith("/") ? "root" + file : "cwd/" + file)))
                 .orElse(words);
     }
 
-    private static String asFlags(String configuration) {
+    private static String configToFlags(String configuration) {
         try {
             var root = new YAMLMapper().readTree(configuration);
             return "\0--advertise-client-urls="
@@ -65,7 +65,7 @@ final class LocalEtcd {
         }
     }
 
-    private static Optional<String> value(String words, String setting) {
+    private static Optional<String> findValue(String words, String setting) {
         return Pattern.compile("(?i)\\x00(?:--?|ETCD_)" + setting + "[=\\x00]([^\\x00]+)")
                 .matcher(words)
                 .results()
@@ -73,7 +73,7 @@ final class LocalEtcd {
                 .map(found -> found.group(1));
     }
 
-    private static String read(ProcessHandle process, String file) {
+    private static String readProcFile(ProcessHandle process, String file) {
         try {
             var path = Path.of("/proc/" + process.pid(), file);
             return Files.isRegularFile(path) ? Files.readString(path, StandardCharsets.ISO_8859_1) : "";

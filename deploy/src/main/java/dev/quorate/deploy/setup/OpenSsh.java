@@ -29,49 +29,52 @@ record OpenSsh(Map<String, String> environment) {
     /// `line` is for known_hosts.
     record HostKey(String line, String fingerprint) {}
 
-    Login login(Address host, Optional<String> user, Address called, List<String> options) throws InterruptedException {
-        return loginAs(host, alias(called, settings(called.value(), options)).orElse(called.value()), user, options);
+    Login resolveLogin(Address host, Optional<String> user, Address called, List<String> options)
+            throws InterruptedException {
+        return resolveLoginAs(
+                host, findAlias(called, readConfig(called.value(), options)).orElse(called.value()), user, options);
     }
 
-    Login loginAs(Address host, String name, Optional<String> user, List<String> options) throws InterruptedException {
-        var said = settings(name, options);
+    Login resolveLoginAs(Address host, String name, Optional<String> user, List<String> options)
+            throws InterruptedException {
+        var said = readConfig(name, options);
         return new Login(
                 host,
                 name,
-                user.or(() -> value(said, "user \\w[\\w.@-]{0,63}")).orElse("root"),
-                Integer.parseInt(value(said, "port \\d{1,5}").orElse("22")),
+                user.or(() -> findValue(said, "user \\w[\\w.@-]{0,63}")).orElse("root"),
+                Integer.parseInt(findValue(said, "port \\d{1,5}").orElse("22")),
                 options);
     }
 
-    List<String> settings(String name, List<String> options) throws InterruptedException {
-        return run(Stream.of(asPerson(), options, List.of("-vG", name))
+    List<String> readConfig(String name, List<String> options) throws InterruptedException {
+        return run(Stream.of(sshCommand(), options, List.of("-vG", name))
                 .flatMap(List::stream)
                 .toArray(String[]::new));
     }
 
     /// Under sudo it is the person's configuration that counts, and `ssh` reads it with the person's rights.
-    private List<String> asPerson() {
+    private List<String> sshCommand() {
         var person = environment.getOrDefault("SUDO_USER", "");
         var own = Path.of(environment.getOrDefault("HOME", "/"), ".ssh/config");
-        return !person.isEmpty() && Setup.isRoot()
+        return !person.isEmpty() && SetupWizard.isRoot()
                 ? List.of("runuser", "-u", person, "--", "ssh")
                 : Files.exists(own) ? List.of("ssh", "-F", own.toString()) : List.of("ssh");
     }
 
     /// The command that logs in there as the person, and joins its stdin and stdout to `place`. It asks nothing. The
     /// first value of an option wins, so a ProxyCommand of an inventory never runs.
-    List<String> forwarding(Route from, String place) {
-        return forwarding(asPerson(), from, place);
+    List<String> forwardCommand(SshRoute from, String place) {
+        return forwardCommand(sshCommand(), from, place);
     }
 
-    private List<String> forwarding(List<String> ssh, Route from, String place) {
+    private List<String> forwardCommand(List<String> ssh, SshRoute from, String place) {
         // Only root can use runuser, and an inner command already runs as the person.
         var inner = ssh.getFirst().equals("ssh") ? ssh : List.of("ssh");
         var login = from.login();
         return Stream.of(
                         ssh,
                         List.of(
-                                proxy(inner, from),
+                                proxyOption(inner, from),
                                 "-oBatchMode=yes",
                                 "-oConnectTimeout=5",
                                 "-oControlMaster=no",
@@ -88,25 +91,25 @@ record OpenSsh(Map<String, String> environment) {
         return option.matches("(?is)-oProxy.*");
     }
 
-    private String proxy(List<String> ssh, Route to) {
+    private String proxyOption(List<String> ssh, SshRoute to) {
         return "-oProxyCommand="
                 + to.jump()
-                        .map(jump -> forwarding(ssh, jump, to.place()).stream()
-                                .map(word -> quoted(word).replace("%", "%%"))
+                        .map(jump -> forwardCommand(ssh, jump, to.hostAndPort()).stream()
+                                .map(word -> quote(word).replace("%", "%%"))
                                 .collect(Collectors.joining(" ")))
                         .orElse("none");
     }
 
-    static String quoted(String word) {
+    static String quote(String word) {
         return word.matches("[\\w@=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /// Most people write `Host etcd1` with a `HostName`, which `ssh` does not find by the address. It names its files.
-    private static Optional<String> alias(Address host, List<String> said) {
+    private static Optional<String> findAlias(Address host, List<String> said) {
         var aliases = new ArrayList<String>();
         for (var file : said.stream().filter(line -> line.startsWith(READING)).toList()) {
             var names = List.<String>of();
-            for (var line : lines(Path.of(file.substring(READING.length())))) {
+            for (var line : readLines(Path.of(file.substring(READING.length())))) {
                 var words = List.of(line.replace("\"", "").strip().split("[\\s=]+", -1));
                 switch (words.getFirst().toLowerCase(Locale.ROOT)) {
                     case "host" ->
@@ -127,7 +130,7 @@ record OpenSsh(Map<String, String> environment) {
         return aliases.stream().findFirst();
     }
 
-    private static List<String> lines(Path file) {
+    private static List<String> readLines(Path file) {
         try {
             return Files.isRegularFile(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
         } catch (IOException _) {
@@ -135,21 +138,22 @@ record OpenSsh(Map<String, String> environment) {
         }
     }
 
-    static Optional<String> value(List<String> lines, String pattern) {
+    static Optional<String> findValue(List<String> lines, String pattern) {
         return lines.stream()
                 .filter(line -> line.matches(pattern))
                 .map(line -> line.split(" ", 2)[1])
                 .findFirst();
     }
 
-    Optional<HostKey> key(Route route) throws IOException, InterruptedException {
-        var lines = route.jump().isPresent() ? shownBehindJump(route) : scanned(route);
+    Optional<HostKey> fetchHostKey(SshRoute route) throws IOException, InterruptedException {
+        var lines = route.jump().isPresent() ? fetchKeysBehindJump(route) : scanKeys(route);
         return lines.stream()
                 .filter(OpenSsh::isKey)
                 .sorted()
                 .findFirst()
                 .map(line -> line.split(" ", 3))
-                .map(words -> new HostKey(route.pinnedAs() + " " + words[1] + " " + words[2], fingerprint(words[2])));
+                .map(words ->
+                        new HostKey(route.knownHostsName() + " " + words[1] + " " + words[2], fingerprint(words[2])));
     }
 
     private static boolean isKey(String line) {
@@ -157,7 +161,7 @@ record OpenSsh(Map<String, String> environment) {
     }
 
     /// Scans one key type at a time, because sshd counts each connection without a login against our address.
-    private static List<String> scanned(Route route) throws InterruptedException {
+    private static List<String> scanKeys(SshRoute route) throws InterruptedException {
         var port = Integer.toString(route.login().port());
         for (var kinds : List.of("ed25519", "ecdsa,rsa")) {
             var lines = run(
@@ -177,13 +181,13 @@ record OpenSsh(Map<String, String> environment) {
     }
 
     /// ssh-keyscan knows no jump host. So `ssh` notes the key in a file of ours, and offers no login.
-    private List<String> shownBehindJump(Route route) throws IOException, InterruptedException {
+    private List<String> fetchKeysBehindJump(SshRoute route) throws IOException, InterruptedException {
         var noted = Files.createTempFile("quorate-host-key-", "");
         try {
             run(
                     "ssh",
                     "-F/dev/null",
-                    proxy(asPerson(), route),
+                    proxyOption(sshCommand(), route),
                     "-oUserKnownHostsFile=\"" + noted + "\"",
                     "-oGlobalKnownHostsFile=/dev/null",
                     "-oStrictHostKeyChecking=no",
@@ -192,7 +196,7 @@ record OpenSsh(Map<String, String> environment) {
                     "-oConnectTimeout=10",
                     "-N",
                     route.address().value());
-            return lines(noted);
+            return readLines(noted);
         } finally {
             Files.deleteIfExists(noted);
         }
@@ -211,7 +215,7 @@ record OpenSsh(Map<String, String> environment) {
     }
 
     /// Generates and returns the private and the public key.
-    List<String> newKey() throws IOException, InterruptedException {
+    List<String> generateKeyPair() throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("quorate-key-");
         var files = List.of(folder.resolve("key"), folder.resolve("key.pub"), folder);
         try {

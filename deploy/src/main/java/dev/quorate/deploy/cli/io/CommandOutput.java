@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli.io;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.deploy.setup.Dialog;
+import dev.quorate.deploy.setup.SetupDialog;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
@@ -50,8 +50,8 @@ public record CommandOutput(PrintStream out, PrintStream err) {
                 && !"dumb".equals(System.getenv("TERM"));
     }
 
-    public Dialog dialog() {
-        return new Dialog(
+    public SetupDialog dialog() {
+        return new SetupDialog(
                 out,
                 Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal),
                 what -> showProgress(what)::close);

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli.io;
 
-import dev.quorate.deploy.setup.Setup;
+import dev.quorate.deploy.setup.SetupWizard;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -91,7 +91,7 @@ public record Usage(
     public static String commandLineFor(String command, Path config) {
         var name = config.toString();
         var word = name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
-        return (System.getenv("SUDO_USER") != null && Setup.isRoot() ? "sudo " : "") + "quorate " + command
+        return (System.getenv("SUDO_USER") != null && SetupWizard.isRoot() ? "sudo " : "") + "quorate " + command
                 + (config.equals(CONFIG) ? "" : " --config " + word);
     }
 }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// The command-line options that say how to reach a cluster.
-public record Hints(
+public record ConnectionOptions(
         Optional<String> endpoints,
         Optional<Path> inventory,
         Optional<Path> certificates,
@@ -17,7 +17,7 @@ public record Hints(
         return endpoints.isPresent() || inventory.isPresent() || certificates.isPresent();
     }
 
-    public Hints at(String endpoint) {
-        return new Hints(Optional.of(endpoint), inventory, certificates, ca, cert, key, user, passwordFile);
+    public ConnectionOptions withEndpoint(String endpoint) {
+        return new ConnectionOptions(Optional.of(endpoint), inventory, certificates, ca, cert, key, user, passwordFile);
     }
 }

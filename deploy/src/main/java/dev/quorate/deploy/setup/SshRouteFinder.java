@@ -14,81 +14,84 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Finds the way to each member's host in the inventory and in ~/.ssh/config, and says what the bot cannot use.
-final class Routes {
+final class SshRouteFinder {
     private static final int MOST_JUMPS = 4;
     private static final Pattern JUMP =
             Pattern.compile("(?:ssh://)?(?:(\\w[\\w.@-]*)@)?(?:\\[([\\w.:]+)]|(\\w[\\w.-]*))(?::([0-9]{1,5}))?");
 
     private final OpenSsh ssh;
-    private final FromInventory inventory;
+    private final InventoryImport inventory;
     private final Optional<String> user;
-    private final Dialog dialog;
-    private final Map<Address, Route> known = new HashMap<>();
+    private final SetupDialog dialog;
+    private final Map<Address, SshRoute> known = new HashMap<>();
     private final Set<String> said = new HashSet<>();
 
     /// `user` replaces the person's own login on the members' hosts.
-    Routes(OpenSsh ssh, FromInventory inventory, Optional<String> user, Dialog dialog) {
+    SshRouteFinder(OpenSsh ssh, InventoryImport inventory, Optional<String> user, SetupDialog dialog) {
         this.ssh = ssh;
         this.inventory = inventory;
         this.user = user;
         this.dialog = dialog;
     }
 
-    synchronized Route to(Address member) throws CannotSetUp, InterruptedException {
+    synchronized SshRoute findRoute(Address member) throws SetupException, InterruptedException {
         var route = known.get(member);
         if (route == null) {
-            route = of(inventory.login(ssh, member, user), 0);
+            route = resolveRoute(inventory.findLogin(ssh, member, user), 0);
             known.put(member, route);
         }
         return route;
     }
 
-    private Route of(OpenSsh.Login login, int depth) throws CannotSetUp, InterruptedException {
-        var settings = ssh.settings(login.name(), login.options());
-        var command = OpenSsh.value(settings, "proxycommand .+");
-        var listed = OpenSsh.value(settings, "proxyjump .+");
-        var jump = listed.isPresent() ? lastOf(listed.get()) : command.flatMap(Routes::jumpIn);
+    private SshRoute resolveRoute(OpenSsh.Login login, int depth) throws SetupException, InterruptedException {
+        var settings = ssh.readConfig(login.name(), login.options());
+        var command = OpenSsh.findValue(settings, "proxycommand .+");
+        var listed = OpenSsh.findValue(settings, "proxyjump .+");
+        var jump =
+                listed.isPresent() ? parseLastJump(listed.get()) : command.flatMap(SshRouteFinder::parseProxyCommand);
         var unusable = new ArrayList<String>();
         if (jump.isEmpty() && (command.isPresent() || listed.isPresent())) {
-            unusable.add(Route.PROXY_COMMAND);
-            say("The bot cannot use the " + (listed.isPresent() ? "ProxyJump" : Route.PROXY_COMMAND) + " of "
+            unusable.add(SshRoute.PROXY_COMMAND);
+            sayOnce("The bot cannot use the " + (listed.isPresent() ? "ProxyJump" : SshRoute.PROXY_COMMAND) + " of "
                     + login.name() + ", so I try without it. It takes a ProxyJump, or `ssh -W %h:%p HOST`.");
         }
         for (var option : List.of("BindAddress", "BindInterface")) {
-            if (OpenSsh.value(settings, option.toLowerCase(Locale.ROOT) + " .+").isPresent()) {
+            if (OpenSsh.findValue(settings, option.toLowerCase(Locale.ROOT) + " .+")
+                    .isPresent()) {
                 unusable.add(option);
-                say("The bot cannot use the " + option + " of " + login.name() + ". It connects from this machine's"
+                sayOnce("The bot cannot use the " + option + " of " + login.name() + ". It connects from this machine's"
                         + " usual address, so check from= in its authorized_keys there.");
             }
         }
         if (jump.isPresent() && depth == MOST_JUMPS) {
-            throw new CannotSetUp("The way to " + login.name() + " has more than " + MOST_JUMPS
+            throw new SetupException("The way to " + login.name() + " has more than " + MOST_JUMPS
                     + " jump hosts, or a loop. Check ProxyJump in ~/.ssh/config.");
         }
-        var address =
-                OpenSsh.value(settings, "hostname .+").filter(Address::isValid).map(Address::new);
-        return new Route(
+        var address = OpenSsh.findValue(settings, "hostname .+")
+                .filter(Address::isValid)
+                .map(Address::new);
+        return new SshRoute(
                 login,
                 address.orElse(login.host()),
-                jump.isPresent() ? Optional.of(of(login(jump.get()), depth + 1)) : Optional.empty(),
+                jump.isPresent() ? Optional.of(resolveRoute(resolveLogin(jump.get()), depth + 1)) : Optional.empty(),
                 unusable);
     }
 
     /// A jump host as it is written: a name of ~/.ssh/config or an address, and what overrides that file.
-    private record Named(Address name, List<String> options) {}
+    private record JumpSpec(Address name, List<String> options) {}
 
-    private OpenSsh.Login login(Named jump) throws InterruptedException {
-        return ssh.loginAs(jump.name(), jump.name().value(), Optional.empty(), jump.options());
+    private OpenSsh.Login resolveLogin(JumpSpec jump) throws InterruptedException {
+        return ssh.resolveLoginAs(jump.name(), jump.name().value(), Optional.empty(), jump.options());
     }
 
     /// `ssh` reaches the last host of the list through the others.
-    private static Optional<Named> lastOf(String list) {
+    private static Optional<JumpSpec> parseLastJump(String list) {
         var comma = list.lastIndexOf(',');
-        return named(
+        return parseJump(
                 list.substring(comma + 1), comma < 0 ? List.of() : List.of("-oProxyJump=" + list.substring(0, comma)));
     }
 
-    private static Optional<Named> named(String word, List<String> first) {
+    private static Optional<JumpSpec> parseJump(String word, List<String> first) {
         var parts = JUMP.matcher(word);
         var name = parts.matches() ? Objects.requireNonNullElse(parts.group(2), parts.group(3)) : "";
         if (!Address.isValid(name)) {
@@ -97,11 +100,11 @@ final class Routes {
         var options = new ArrayList<>(first);
         Optional.ofNullable(parts.group(1)).ifPresent(who -> options.add("-oUser=" + who));
         Optional.ofNullable(parts.group(4)).ifPresent(port -> options.add("-oPort=" + port));
-        return Optional.of(new Named(new Address(name), options));
+        return Optional.of(new JumpSpec(new Address(name), options));
     }
 
     /// Reads `ssh -W %h:%p HOST`, the older way to write a jump host. The command itself is never run.
-    private static Optional<Named> jumpIn(String command) {
+    private static Optional<JumpSpec> parseProxyCommand(String command) {
         var words =
                 new ArrayDeque<>(List.of(command.replaceAll("[\"']", "").strip().split("\\s+", -1)));
         if (!words.pop().matches("(.*/)?ssh")) {
@@ -127,10 +130,10 @@ final class Routes {
                 hosts.add(word);
             }
         }
-        return forwards && hosts.size() == 1 ? named(hosts.getFirst(), options) : Optional.empty();
+        return forwards && hosts.size() == 1 ? parseJump(hosts.getFirst(), options) : Optional.empty();
     }
 
-    private void say(String line) {
+    private void sayOnce(String line) {
         if (said.add(line)) {
             dialog.say(line);
         }

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Prompts the user during setup. Without a terminal, each question immediately gets an empty answer.
-public record Dialog(PrintStream out, Optional<java.io.Console> terminal, Function<String, Busy> progress) {
+public record SetupDialog(PrintStream out, Optional<java.io.Console> terminal, Function<String, Progress> progress) {
     /// Shows that work goes on, until it is closed.
-    public interface Busy extends AutoCloseable {
+    public interface Progress extends AutoCloseable {
         @Override
         void close();
     }
 
-    Busy waiting(String what) {
+    Progress showProgress(String what) {
         return progress.apply(what);
     }
 
@@ -31,7 +31,7 @@ public record Dialog(PrintStream out, Optional<java.io.Console> terminal, Functi
         return terminal.map(console -> console.readPassword("%s ", question)).map(String::new);
     }
 
-    boolean confirms(String question) {
+    boolean confirm(String question) {
         return ask(question + " [y/N]")
                 .filter(answer -> answer.matches("(?i)y(es)?"))
                 .isPresent();

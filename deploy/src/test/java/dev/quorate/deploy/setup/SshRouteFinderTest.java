@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The real `ssh -G` reads each configuration. Nothing connects.
-final class RoutesTest {
+final class SshRouteFinderTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
     @TempDir
@@ -44,7 +44,7 @@ final class RoutesTest {
     void jump_hosts_come_in_their_order_also_if_one_has_its_own() throws Exception {
         var route = route("User me\nHost 10.0.1.*\n  ProxyJump second,third\nHost second\n  ProxyJump first\n");
         assertThat(hops(route)).containsExactly("me@first:22", "me@second:22", "me@third:22");
-        assertThat(new Grant("KEY", Optional.empty(), List.of(), Optional.empty()).line(List.of(route)))
+        assertThat(new AccessGrantScript("KEY", Optional.empty(), List.of(), Optional.empty()).build(List.of(route)))
                 .containsSubsequence(
                         "me@10.0.1.1:22",
                         "me@first:22",
@@ -60,7 +60,7 @@ final class RoutesTest {
         var route = route("ProxyCommand tsh proxy ssh %r@%h:%p\n");
         assertThat(route.jump()).isEmpty();
         assertThat(said.toString(StandardCharsets.UTF_8)).contains("cannot use the ProxyCommand of 10.0.1.1");
-        assertThat(new Grant("KEY", Optional.empty(), List.of(), Optional.empty()).line(List.of(route)))
+        assertThat(new AccessGrantScript("KEY", Optional.empty(), List.of(), Optional.empty()).build(List.of(route)))
                 .contains("ssh -oProxyCommand=none");
     }
 
@@ -70,17 +70,18 @@ final class RoutesTest {
                 .hasMessageContaining("a loop");
     }
 
-    private Route route(String config) throws IOException, CannotSetUp, InterruptedException {
+    private SshRoute route(String config) throws IOException, SetupException, InterruptedException {
         Files.writeString(Files.createDirectory(home.resolve(".ssh")).resolve("config"), config);
-        var dialog = new Dialog(new PrintStream(said, true, StandardCharsets.UTF_8), Optional.empty(), _ -> () -> {});
+        var dialog =
+                new SetupDialog(new PrintStream(said, true, StandardCharsets.UTF_8), Optional.empty(), _ -> () -> {});
         var ssh = new OpenSsh(Map.of("HOME", home.toString()));
-        return new Routes(ssh, new FromInventory(AnsibleInventory.NONE, dialog), Optional.empty(), dialog)
-                .to(new Address("10.0.1.1"));
+        return new SshRouteFinder(ssh, new InventoryImport(AnsibleInventory.NONE, dialog), Optional.empty(), dialog)
+                .findRoute(new Address("10.0.1.1"));
     }
 
-    private static List<String> hops(Route route) {
+    private static List<String> hops(SshRoute route) {
         return route.jumps().stream()
-                .map(jump -> jump.login().user() + "@" + jump.place())
+                .map(jump -> jump.login().user() + "@" + jump.hostAndPort())
                 .toList();
     }
 }

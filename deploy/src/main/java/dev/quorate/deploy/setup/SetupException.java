@@ -1,16 +1,16 @@
 package dev.quorate.deploy.setup;
 
 /// Why a cluster was not found or a configuration not written, and what to do, in one line.
-public final class CannotSetUp extends Exception {
+public final class SetupException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final boolean misuse;
 
-    CannotSetUp(String line) {
+    SetupException(String line) {
         this(line, true);
     }
 
-    CannotSetUp(String line, boolean misuse) {
+    SetupException(String line, boolean misuse) {
         super(line);
         this.misuse = misuse;
     }

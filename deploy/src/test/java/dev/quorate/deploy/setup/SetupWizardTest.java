@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class SetupTest {
+final class SetupWizardTest {
     @TempDir
     private Path folder;
 
@@ -37,17 +37,17 @@ final class SetupTest {
             ansible_ssh_private_key_file=~/keys/it's mine
             """);
         var ssh = new OpenSsh(withSshConfig("User core\nHost public2\n  Port 2202\n"));
-        var inventory = new FromInventory(AnsibleInventory.read(file, 20), silent());
+        var inventory = new InventoryImport(AnsibleInventory.read(file, 20), silent());
         var logins = new ArrayList<OpenSsh.Login>();
         for (var member : List.of("10.0.1.1", "10.0.1.2", "10.0.1.3")) {
-            logins.add(inventory.login(ssh, new Address(member), Optional.empty()));
+            logins.add(inventory.findLogin(ssh, new Address(member), Optional.empty()));
         }
 
         assertThat(logins.stream().map(login -> login.user() + "@" + login.name() + ":" + login.port()))
                 .containsExactly("ubuntu@10.0.1.1:22", "admin@public2:2202", "core@10.0.1.3:22");
-        var routes = new Routes(ssh, inventory, Optional.empty(), silent());
-        assertThat(new Grant("KEY", Optional.empty(), List.of(), Optional.empty())
-                        .line(List.of(routes.to(new Address("10.0.1.2")))))
+        var routes = new SshRouteFinder(ssh, inventory, Optional.empty(), silent());
+        assertThat(new AccessGrantScript("KEY", Optional.empty(), List.of(), Optional.empty())
+                        .build(List.of(routes.findRoute(new Address("10.0.1.2")))))
                 .startsWith("for host in admin@public2:2202; do ssh '-oIdentityFile=\"~/keys/it'\\''s mine\"' -t");
     }
 
@@ -58,24 +58,24 @@ final class SetupTest {
         var ssh = new OpenSsh(withSshConfig("Include " + included + "\nHost 10.0.1.*\n  User admin\n"));
         var first = new Address("10.0.1.1");
         var second = new Address("10.0.1.2");
-        assertThat(ssh.login(first, Optional.empty(), first, List.of()))
+        assertThat(ssh.resolveLogin(first, Optional.empty(), first, List.of()))
                 .isEqualTo(new OpenSsh.Login(first, "e1", "core", 2222, List.of()));
-        assertThat(ssh.login(second, Optional.empty(), second, List.of()))
+        assertThat(ssh.resolveLogin(second, Optional.empty(), second, List.of()))
                 .isEqualTo(new OpenSsh.Login(second, "10.0.1.2", "admin", 22, List.of()));
     }
 
     @Test
-    void fingerprints_that_fit_no_host_leave_no_file() throws IOException, CannotSetUp {
+    void fingerprints_that_fit_no_host_leave_no_file() throws IOException, SetupException {
         var config = folder.resolve("quorate.yaml");
-        var choices = new Setup.Choices(
+        var choices = new SetupWizard.Choices(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of("SHA256:typo"),
                 false,
                 Optional.empty());
-        var setup = new Setup(config, false, choices, withSshConfig("Port 1\n"), silent());
-        assertThatThrownBy(() -> setup.write(found(Optional.empty()), setup.routes(AnsibleInventory.NONE)))
+        var setup = new SetupWizard(config, false, choices, withSshConfig("Port 1\n"), silent());
+        assertThatThrownBy(() -> setup.write(found(Optional.empty()), setup.newRouteFinder(AnsibleInventory.NONE)))
                 .hasMessageContaining("I wrote nothing");
         assertThat(config).doesNotExist();
     }
@@ -85,8 +85,8 @@ final class SetupTest {
         return Map.of("HOME", folder.toString());
     }
 
-    private Discovery.Found found(Optional<EtcdAccess.Login> login) {
-        return new Discovery.Found(
+    private ClusterDiscovery.FoundCluster found(Optional<EtcdAccess.Login> login) {
+        return new ClusterDiscovery.FoundCluster(
                 List.of(new Url("http", "127.0.0.1", 2379)),
                 new ClusterId(0x1234),
                 new Version(3, 6, 17),
@@ -100,7 +100,7 @@ final class SetupTest {
         var setup = setup(config);
         setup.write(
                 found(Optional.of(new EtcdAccess.Login("ro: \"ot", () -> "secret"))),
-                setup.routes(AnsibleInventory.NONE));
+                setup.newRouteFinder(AnsibleInventory.NONE));
         assertThat(ConfigurationFile.read(config).clusters()).hasSize(1);
         assertThat(ConfigurationFile.read(config).watch().onCall()).hasSize(1);
         assertThat(Files.readString(config).replaceAll("(?m)^ *#.*\n.*\n", "")).isEmpty();
@@ -109,11 +109,11 @@ final class SetupTest {
         assertThatThrownBy(() -> setup(config)).hasMessageContaining("already exists");
     }
 
-    private static Setup setup(Path config) throws CannotSetUp {
-        return new Setup(
+    private static SetupWizard setup(Path config) throws SetupException {
+        return new SetupWizard(
                 config,
                 false,
-                new Setup.Choices(
+                new SetupWizard.Choices(
                         Optional.empty(),
                         Optional.of("Alice, bob@corp.example"),
                         Optional.empty(),
@@ -124,7 +124,7 @@ final class SetupTest {
                 silent());
     }
 
-    static Dialog silent() {
-        return new Dialog(new PrintStream(OutputStream.nullOutputStream()), Optional.empty(), _ -> () -> {});
+    static SetupDialog silent() {
+        return new SetupDialog(new PrintStream(OutputStream.nullOutputStream()), Optional.empty(), _ -> () -> {});
     }
 }

@@ -12,67 +12,69 @@ import java.util.Optional;
 import java.util.Set;
 
 /// What `init` takes from an Ansible inventory: where etcd is, and how the person logs in there.
-final class FromInventory {
+final class InventoryImport {
     private final AnsibleInventory inventory;
-    private final Dialog dialog;
+    private final SetupDialog dialog;
     private final Set<String> said = new HashSet<>();
 
-    FromInventory(AnsibleInventory inventory, Dialog dialog) {
+    InventoryImport(AnsibleInventory inventory, SetupDialog dialog) {
         this.inventory = inventory;
         this.dialog = dialog;
     }
 
     /// Typed endpoints say which cluster is meant, so beside them an inventory that cannot be used is only mentioned.
-    static AnsibleInventory read(Hints hints, Dialog dialog) throws CannotSetUp {
-        if (hints.inventory().isEmpty()) {
+    static AnsibleInventory read(ConnectionOptions connectionOptions, SetupDialog dialog) throws SetupException {
+        if (connectionOptions.inventory().isEmpty()) {
             return AnsibleInventory.NONE;
         }
         try {
-            var inventory = AnsibleInventory.read(hints.inventory().get(), Discovery.MOST_ENDPOINTS);
+            var inventory = AnsibleInventory.read(connectionOptions.inventory().get(), ClusterDiscovery.MOST_ENDPOINTS);
             inventory.unread().stream().limit(5).forEach(why -> dialog.say("Left out of the inventory: " + why));
             return inventory;
         } catch (InventoryException e) {
-            if (hints.endpoints().isEmpty()) {
-                throw new CannotSetUp(e.line());
+            if (connectionOptions.endpoints().isEmpty()) {
+                throw new SetupException(e.line());
             }
             dialog.say("I take no logins from the inventory. " + e.line());
             return AnsibleInventory.NONE;
         }
     }
 
-    List<String> endpoints() throws CannotSetUp {
+    List<String> listEndpoints() throws SetupException {
         var addresses = new LinkedHashSet<String>();
         try {
             for (var host : inventory.hosts()) {
-                var address = host.etcdAddress(this::say).value();
+                var address = host.etcdAddress(this::sayOnce).value();
                 addresses.add(address.contains(":") ? "[" + address + "]" : address);
             }
         } catch (InventoryException e) {
-            throw new CannotSetUp(e.line());
+            throw new SetupException(e.line());
         }
         return List.copyOf(addresses);
     }
 
     /// The login as Ansible would make it: its options first, then ~/.ssh/config under the name that it uses.
-    OpenSsh.Login login(OpenSsh ssh, Address member, Optional<String> user) throws CannotSetUp, InterruptedException {
+    OpenSsh.Login findLogin(OpenSsh ssh, Address member, Optional<String> user)
+            throws SetupException, InterruptedException {
         try {
             var host = inventory.findHost(member);
             return host.isPresent()
-                    ? ssh.login(member, user, host.get().sshName(), host.get().sshOptions(user.isEmpty(), this::say))
-                    : ssh.login(member, user, member, shared(member, user.isEmpty()));
+                    ? ssh.resolveLogin(
+                            member, user, host.get().sshName(), host.get().sshOptions(user.isEmpty(), this::sayOnce))
+                    : ssh.resolveLogin(member, user, member, sharedSshOptions(member, user.isEmpty()));
         } catch (InventoryException e) {
-            throw new CannotSetUp(e.line());
+            throw new SetupException(e.line());
         }
     }
 
     /// A member may advertise an address that the inventory does not have. What all hosts share holds for it too.
-    private List<String> shared(Address member, boolean withUser) throws InventoryException {
+    private List<String> sharedSshOptions(Address member, boolean withUser) throws InventoryException {
         var all = new ArrayList<List<String>>();
         for (var host : inventory.hosts()) {
-            all.add(host.sshOptions(withUser, this::say));
+            all.add(host.sshOptions(withUser, this::sayOnce));
         }
         if (all.stream().distinct().count() > 1) {
-            say("No host of the inventory has the address " + member + ", and their logins differ. Check the login"
+            sayOnce("No host of the inventory has the address " + member + ", and their logins differ. Check the login"
                     + " for " + member + " below.");
         }
         return all.stream()
@@ -82,7 +84,7 @@ final class FromInventory {
                 .toList();
     }
 
-    private void say(String line) {
+    private void sayOnce(String line) {
         if (said.add(line)) {
             dialog.say(TextEscaper.escapeLine(line));
         }

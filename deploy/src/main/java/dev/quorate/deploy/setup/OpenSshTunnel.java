@@ -21,15 +21,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Reaches etcd with the person's own `ssh`, because the bot has no login yet. Each connection is one `ssh -W`.
-final class OwnSshTunnel implements SshTunnelPort {
+final class OpenSshTunnel implements SshTunnelPort {
     private static final int LONGEST_COMPLAINT = 8 << 10;
 
     private final OpenSsh ssh;
-    private final Routes routes;
+    private final SshRouteFinder routes;
     private final SshTunnel.End end;
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
 
-    OwnSshTunnel(OpenSsh ssh, Routes routes, SshTunnel.End end) {
+    OpenSshTunnel(OpenSsh ssh, SshRouteFinder routes, SshTunnel.End end) {
         this.ssh = ssh;
         this.routes = routes;
         this.end = end;
@@ -52,15 +52,16 @@ final class OwnSshTunnel implements SshTunnelPort {
     @Override
     public Socket open(Url endpoint, Duration deadline) throws IOException {
         try {
-            var route = routes.to(endpoint.address());
+            var route = routes.findRoute(endpoint.address());
             var from = (end == SshTunnel.End.JUMP ? route.jump() : Optional.of(route))
                     .orElseThrow(() -> new SshTunnelPort.Closed(
                             "your ssh has no ProxyJump for " + route.login().name()));
             var far = remoteUrl(endpoint);
-            var process = new ProcessBuilder(ssh.forwarding(from, Route.place(far.address(), far.port()))).start();
+            var process = new ProcessBuilder(ssh.forwardCommand(from, SshRoute.hostAndPort(far.address(), far.port())))
+                    .start();
             running.add(process);
-            return new Piped(process, from.login().name());
-        } catch (CannotSetUp e) {
+            return new ProcessSocket(process, from.login().name());
+        } catch (SetupException e) {
             throw new SshTunnelPort.Closed(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -80,12 +81,12 @@ final class OwnSshTunnel implements SshTunnelPort {
         running.clear();
     }
 
-    private static final class Piped extends Socket {
+    private static final class ProcessSocket extends Socket {
         private final Process process;
         private final String host;
         private @Nullable String complaint;
 
-        Piped(Process process, String host) {
+        ProcessSocket(Process process, String host) {
             super(Proxy.NO_PROXY);
             this.process = process;
             this.host = host;

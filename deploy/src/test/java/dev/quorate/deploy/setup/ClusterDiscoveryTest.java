@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two real members that want certificates, and one that wants a password. The second of the two advertises a port
 /// where nobody listens, as a member behind a tunnel does.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class DiscoveryTest {
+final class ClusterDiscoveryTest {
     private static final String NOWHERE = "https://127.0.0.1:1";
 
     private final List<Process> members = new ArrayList<>();
@@ -68,25 +68,27 @@ final class DiscoveryTest {
     }
 
     @Test
-    void one_member_and_the_folder_of_kubeadm_give_all_members() throws CannotSetUp {
-        assertThat(found(hints(pki).at(first.replace("https://", "")), Map.of()))
+    void one_member_and_the_folder_of_kubeadm_give_all_members() throws SetupException {
+        assertThat(found(hints(pki).withEndpoint(first.replace("https://", "")), Map.of()))
                 .containsExactly(NOWHERE, first);
     }
 
     @Test
-    void addresses_that_do_not_work_from_here_are_not_taken_for_dead_members() throws CannotSetUp {
-        assertThat(found(hints(pki).at(second + "," + first), Map.of())).containsExactly(second, first);
-        assertThatThrownBy(() -> found(hints(pki).at(second), Map.of())).hasMessageContaining("name all 2 members");
+    void addresses_that_do_not_work_from_here_are_not_taken_for_dead_members() throws SetupException {
+        assertThat(found(hints(pki).withEndpoint(second + "," + first), Map.of()))
+                .containsExactly(second, first);
+        assertThatThrownBy(() -> found(hints(pki).withEndpoint(second), Map.of()))
+                .hasMessageContaining("name all 2 members");
     }
 
     @Test
     void without_certificates_it_says_which_to_give() {
-        assertThatThrownBy(() -> found(none().at(first), Map.of()))
+        assertThatThrownBy(() -> found(none().withEndpoint(first), Map.of()))
                 .hasMessageContaining("it speaks TLS; give --cacert");
     }
 
     @Test
-    void the_variables_of_both_generations_of_etcdctl_are_read() throws CannotSetUp {
+    void the_variables_of_both_generations_of_etcdctl_are_read() throws SetupException {
         var old = Map.of(
                 "ETCDCTL_ENDPOINT",
                 first,
@@ -103,31 +105,33 @@ final class DiscoveryTest {
 
     @Test
     void without_a_terminal_nobody_is_asked_for_a_password() {
-        assertThatThrownBy(() -> found(none().at(guarded), Map.of())).hasMessageContaining("etcd requires a password");
+        assertThatThrownBy(() -> found(none().withEndpoint(guarded), Map.of()))
+                .hasMessageContaining("etcd requires a password");
     }
 
     @Test
-    void the_configuration_file_of_a_running_etcd_tells_the_way_to_it() throws CannotSetUp {
-        var variables = LocalEtcd.variables(members.getFirst().toHandle());
+    void the_configuration_file_of_a_running_etcd_tells_the_way_to_it() throws SetupException {
+        var variables = LocalEtcd.readVariables(members.getFirst().toHandle());
         assertThat(variables).containsEntry("ETCDCTL_ENDPOINTS", first);
         assertThat(found(none(), variables)).contains(first);
     }
 
-    private static List<String> found(Hints hints, Map<String, String> environment) throws CannotSetUp {
-        return new Discovery(hints, environment, SetupTest.silent(), new WallClock())
+    private static List<String> found(ConnectionOptions connectionOptions, Map<String, String> environment)
+            throws SetupException {
+        return new ClusterDiscovery(connectionOptions, environment, SetupWizardTest.silent(), new WallClock())
                 .find().endpoints().stream().map(Url::toString).toList();
     }
 
-    private static Hints none() {
+    private static ConnectionOptions none() {
         return hints(Optional.empty());
     }
 
-    private static Hints hints(Path certificates) {
+    private static ConnectionOptions hints(Path certificates) {
         return hints(Optional.of(certificates));
     }
 
-    private static Hints hints(Optional<Path> certificates) {
-        return new Hints(
+    private static ConnectionOptions hints(Optional<Path> certificates) {
+        return new ConnectionOptions(
                 Optional.empty(),
                 Optional.empty(),
                 certificates,

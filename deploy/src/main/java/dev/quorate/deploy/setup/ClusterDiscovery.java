@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /// Finds the whole cluster from one endpoint. Flags override etcdctl's variables, which override the local etcd's
 /// settings.
-public final class Discovery {
+public final class ClusterDiscovery {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final Duration THROUGH_SSH = Duration.ofSeconds(12);
     static final int MOST_ENDPOINTS = 20;
@@ -46,22 +46,23 @@ public final class Discovery {
             "ETCDCTL_USERNAME",
             "ETCDCTL_USER");
 
-    private final Hints hints;
+    private final ConnectionOptions connectionOptions;
     private final Map<String, String> variables = new HashMap<>();
-    private final Dialog dialog;
+    private final SetupDialog dialog;
     private final Clock clock;
 
-    public record Found(List<Url> endpoints, ClusterId id, Version version, EtcdAccess access) {}
+    public record FoundCluster(List<Url> endpoints, ClusterId id, Version version, EtcdAccess access) {}
 
-    public Discovery(Hints hints, Map<String, String> environment, Dialog dialog, Clock clock) {
-        this.hints = hints;
+    public ClusterDiscovery(
+            ConnectionOptions connectionOptions, Map<String, String> environment, SetupDialog dialog, Clock clock) {
+        this.connectionOptions = connectionOptions;
         this.dialog = dialog;
         this.clock = clock;
-        if (hints.endpoints().isEmpty()
-                && hints.inventory().isEmpty()
+        if (connectionOptions.endpoints().isEmpty()
+                && connectionOptions.inventory().isEmpty()
                 && !environment.containsKey("ETCDCTL_ENDPOINTS")
                 && !environment.containsKey("ETCDCTL_ENDPOINT")) {
-            variables.putAll(LocalEtcd.variables());
+            variables.putAll(LocalEtcd.readVariables());
         }
         environment.forEach((name, value) -> {
             if (OF_ETCDCTL_2.containsKey(name)) {
@@ -72,23 +73,26 @@ public final class Discovery {
     }
 
     /// Connects only directly.
-    public Found find() throws CannotSetUp {
-        var tls = tls();
-        return find(urls(tls.isPresent(), FromInventory.read(hints, dialog)), tls, List.of(Optional.empty()));
+    public FoundCluster find() throws SetupException {
+        var tls = findTlsFiles();
+        return find(
+                candidateUrls(tls.isPresent(), InventoryImport.read(connectionOptions, dialog)),
+                tls,
+                List.of(Optional.empty()));
     }
 
     /// Returns the URLs to try, for callers that choose a tunnel.
-    List<Url> urls(AnsibleInventory inventory) throws CannotSetUp {
-        return urls(tls().isPresent(), inventory);
+    List<Url> candidateUrls(AnsibleInventory inventory) throws SetupException {
+        return candidateUrls(findTlsFiles().isPresent(), inventory);
     }
 
-    Found find(List<Url> urls, List<Optional<SshTunnelPort>> ways) throws CannotSetUp {
-        return find(urls, tls(), ways);
+    FoundCluster find(List<Url> urls, List<Optional<SshTunnelPort>> ways) throws SetupException {
+        return find(urls, findTlsFiles(), ways);
     }
 
-    private Found find(List<Url> urls, Optional<EtcdAccess.Tls> tls, List<Optional<SshTunnelPort>> ways)
-            throws CannotSetUp {
-        var login = login();
+    private FoundCluster find(List<Url> urls, Optional<EtcdAccess.Tls> tls, List<Optional<SshTunnelPort>> ways)
+            throws SetupException {
+        var login = findLogin();
         var failures = new ArrayList<EndpointView.Silent>();
         for (var way : ways) {
             var late = new HashSet<String>();
@@ -96,17 +100,17 @@ public final class Discovery {
                 if (late.contains(url.host() + ":" + url.port())) {
                     continue;
                 }
-                var access = access(tls.filter(_ -> url.scheme().equals("https")), login, way);
-                var view = look(url, access);
+                var access = newAccess(tls.filter(_ -> url.scheme().equals("https")), login, way);
+                var view = queryEndpoint(url, access);
                 if (login.isEmpty() && isDenied(view)) {
-                    login = Optional.of(asked("root"));
-                    access = access(access.tls(), login, way);
-                    view = look(url, access);
+                    login = Optional.of(askForPassword("root"));
+                    access = newAccess(access.tls(), login, way);
+                    view = queryEndpoint(url, access);
                 }
                 switch (view) {
                     case EndpointView.Answered one -> {
-                        return new Found(
-                                endpoints(one, urls, access),
+                        return new FoundCluster(
+                                chooseEndpoints(one, urls, access),
                                 one.status().clusterId(),
                                 one.status().version(),
                                 access);
@@ -124,7 +128,7 @@ public final class Discovery {
                 break;
             }
         }
-        throw new CannotSetUp(why(failures, tls.isPresent()), false);
+        throw new SetupException(explainFailure(failures, tls.isPresent()), false);
     }
 
     private static boolean isDenied(EndpointView view) {
@@ -136,24 +140,24 @@ public final class Discovery {
     }
 
     /// The folder is a dummy, because discovery saves no snapshot.
-    private static EtcdAccess access(
+    private static EtcdAccess newAccess(
             Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login, Optional<SshTunnelPort> way) {
         return new EtcdAccess(tls, login, Path.of("/nonexistent"), new EventLoops(), way);
     }
 
-    private EndpointView look(Url url, EtcdAccess access) {
-        try (var _ = dialog.waiting("asking " + url);
+    private EndpointView queryEndpoint(Url url, EtcdAccess access) {
+        try (var _ = dialog.showProgress("asking " + url);
                 var etcd = new EtcdByGeneration(access, clock)) {
             return new StallAwareEtcdPort(etcd, clock)
                     .observe(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
         }
     }
 
-    private static String why(List<EndpointView.Silent> failures, boolean secure) {
+    private static String explainFailure(List<EndpointView.Silent> failures, boolean secure) {
         var telling = failures.stream()
-                .filter(Discovery::isDenied)
+                .filter(ClusterDiscovery::isDenied)
                 .findFirst()
-                .or(() -> failures.stream().filter(Discovery::wasBotLate).findFirst())
+                .or(() -> failures.stream().filter(ClusterDiscovery::wasBotLate).findFirst())
                 .or(() -> failures.reversed().stream()
                         .filter(one -> one.kind() == EndpointView.Silence.TLS)
                         .findFirst())
@@ -175,7 +179,8 @@ public final class Discovery {
 
     /// Each member at an address that it advertises. What was typed counts where there is no list, or where those
     /// addresses do not work from here, as behind a tunnel or the ports of containers.
-    private List<Url> endpoints(EndpointView.Answered first, List<Url> tried, EtcdAccess access) throws CannotSetUp {
+    private List<Url> chooseEndpoints(EndpointView.Answered first, List<Url> tried, EtcdAccess access)
+            throws SetupException {
         var like = first.endpoint();
         var typed =
                 tried.stream().filter(url -> url.scheme().equals(like.scheme())).toList();
@@ -188,19 +193,19 @@ public final class Discovery {
         }
         var unreached = members.stream()
                 .filter(member -> member.id().equals(first.status().memberId()))
-                .map(member -> advertised(member, like, typed))
+                .map(member -> chooseUrl(member, like, typed))
                 .filter(url -> !url.equals(like) && !mayAnswerAs(first, url, access))
                 .findFirst();
         if (unreached.isEmpty()) {
             return members.stream()
                     .limit(MOST_ENDPOINTS)
-                    .map(member -> advertised(member, like, typed))
+                    .map(member -> chooseUrl(member, like, typed))
                     .distinct()
                     .sorted()
                     .toList();
         }
         if (typed.size() < members.size()) {
-            throw new CannotSetUp(
+            throw new SetupException(
                     like + " answers, but not at its own address " + unreached.get() + "; name all " + members.size()
                             + " members by addresses that work from this machine, with --endpoints A,B,C",
                     false);
@@ -209,14 +214,14 @@ public final class Discovery {
     }
 
     private boolean mayAnswerAs(EndpointView.Answered first, Url url, EtcdAccess access) {
-        var view = look(url, access);
+        var view = queryEndpoint(url, access);
         return view instanceof EndpointView.Answered there
                 ? there.status().memberId().equals(first.status().memberId())
                 : wasBotLate(view);
     }
 
     /// One that was typed if possible. `localhost` is etcd's default, and says nothing about a member on another host.
-    private static Url advertised(Member member, Url like, List<Url> typed) {
+    private static Url chooseUrl(Member member, Url like, List<Url> typed) {
         var peer = member.peerUrls().getFirst();
         var usable = member.clientUrls().stream()
                 .filter(url -> url.scheme().equals(like.scheme()))
@@ -235,16 +240,18 @@ public final class Discovery {
     }
 
     /// With certificates, plain HTTP is tried only if the user typed that scheme.
-    private List<Url> urls(boolean secure, AnsibleInventory inventory) throws CannotSetUp {
-        var words = hints.endpoints().isEmpty() && hints.inventory().isPresent()
-                ? new FromInventory(inventory, dialog).endpoints()
-                : List.of(hints.endpoints()
-                        .or(() -> variable("ENDPOINTS"))
+    private List<Url> candidateUrls(boolean secure, AnsibleInventory inventory) throws SetupException {
+        var words = connectionOptions.endpoints().isEmpty()
+                        && connectionOptions.inventory().isPresent()
+                ? new InventoryImport(inventory, dialog).listEndpoints()
+                : List.of(connectionOptions
+                        .endpoints()
+                        .or(() -> readVariable("ENDPOINTS"))
                         .orElse("127.0.0.1")
                         .strip()
                         .split("[,\\s]+", 0));
         if (words.isEmpty() || words.size() > MOST_ENDPOINTS) {
-            throw new CannotSetUp("name 1 to " + MOST_ENDPOINTS + " endpoints; one is enough");
+            throw new SetupException("name 1 to " + MOST_ENDPOINTS + " endpoints; one is enough");
         }
         var urls = new LinkedHashSet<Url>();
         for (var word : words) {
@@ -254,62 +261,68 @@ public final class Discovery {
                                 + place
                                 + (place.matches(".*:\\d+") ? "" : ":2379"))
                         .orElseThrow(
-                                () -> new CannotSetUp(word + " is not an endpoint. Write it like 10.0.1.1:2379.")));
+                                () -> new SetupException(word + " is not an endpoint. Write it like 10.0.1.1:2379.")));
             }
         }
         return List.copyOf(urls);
     }
 
-    private Optional<EtcdAccess.Tls> tls() throws CannotSetUp {
-        var ca = file(hints.ca(), "CACERT", "ca.crt");
-        var cert = file(hints.cert(), "CERT", "healthcheck-client.crt", "../apiserver-etcd-client.crt");
-        var key = file(hints.key(), "KEY", "healthcheck-client.key", "../apiserver-etcd-client.key");
-        if (cert.isPresent() != key.isPresent() || (hints.cert().isPresent() && ca.isEmpty())) {
-            throw new CannotSetUp("A client certificate needs all of --cacert, --cert and --key.");
+    private Optional<EtcdAccess.Tls> findTlsFiles() throws SetupException {
+        var ca = findFile(connectionOptions.ca(), "CACERT", "ca.crt");
+        var cert = findFile(connectionOptions.cert(), "CERT", "healthcheck-client.crt", "../apiserver-etcd-client.crt");
+        var key = findFile(connectionOptions.key(), "KEY", "healthcheck-client.key", "../apiserver-etcd-client.key");
+        if (cert.isPresent() != key.isPresent() || (connectionOptions.cert().isPresent() && ca.isEmpty())) {
+            throw new SetupException("A client certificate needs all of --cacert, --cert and --key.");
         }
         return ca.map(authority -> new EtcdAccess.Tls(
                 authority, cert.map(own -> new EtcdAccess.ClientCertificate(own, key.orElseThrow()))));
     }
 
     /// A control plane whose etcd runs elsewhere has only the API server's certificate, the last of `ofKubeadm`.
-    private Optional<Path> file(Optional<Path> typed, String variable, String... ofKubeadm) throws CannotSetUp {
-        var file = typed.or(() -> hints.certificates()
+    private Optional<Path> findFile(Optional<Path> typed, String variable, String... ofKubeadm) throws SetupException {
+        var file = typed.or(() -> connectionOptions
+                        .certificates()
                         .map(folder -> Files.isDirectory(folder.resolve("etcd")) ? folder.resolve("etcd") : folder)
                         .map(folder -> Stream.of(ofKubeadm)
                                 .map(folder::resolve)
                                 .filter(Files::exists)
                                 .findFirst()
                                 .orElse(folder.resolve(ofKubeadm[0]))))
-                .or(() -> variable(variable).map(Path::of));
+                .or(() -> readVariable(variable).map(Path::of));
         if (file.isPresent() && !(Files.isRegularFile(file.get()) && Files.isReadable(file.get()))) {
-            throw new CannotSetUp(file.get() + " does not exist, or you may not read it. Check the path, or use sudo.");
+            throw new SetupException(
+                    file.get() + " does not exist, or you may not read it. Check the path, or use sudo.");
         }
         return file.map(Path::toAbsolutePath);
     }
 
-    private Optional<EtcdAccess.Login> login() throws CannotSetUp {
-        var user = hints.user().or(() -> variable("USER")).orElse("").split(":", 2);
+    private Optional<EtcdAccess.Login> findLogin() throws SetupException {
+        var user = connectionOptions
+                .user()
+                .or(() -> readVariable("USER"))
+                .orElse("")
+                .split(":", 2);
         if (user[0].isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(user.length == 2 ? new EtcdAccess.Login(user[0], () -> user[1]) : asked(user[0]));
+        return Optional.of(user.length == 2 ? new EtcdAccess.Login(user[0], () -> user[1]) : askForPassword(user[0]));
     }
 
-    private EtcdAccess.Login asked(String user) throws CannotSetUp {
+    private EtcdAccess.Login askForPassword(String user) throws SetupException {
         try {
-            var password = hints.passwordFile().isPresent()
-                    ? new SecretFile(hints.passwordFile().get()).read()
-                    : variable("PASSWORD")
+            var password = connectionOptions.passwordFile().isPresent()
+                    ? new SecretFile(connectionOptions.passwordFile().get()).read()
+                    : readVariable("PASSWORD")
                             .or(() -> dialog.askSecret("Password of etcd's user " + user + ":"))
                             .orElseThrow(() ->
-                                    new CannotSetUp("etcd requires a password. Give --user and --password-file."));
+                                    new SetupException("etcd requires a password. Give --user and --password-file."));
             return new EtcdAccess.Login(user, () -> password);
         } catch (IOException _) {
-            throw new CannotSetUp("The --password-file cannot be read. Check its path and permissions.");
+            throw new SetupException("The --password-file cannot be read. Check its path and permissions.");
         }
     }
 
-    private Optional<String> variable(String name) {
+    private Optional<String> readVariable(String name) {
         return Optional.ofNullable(variables.get("ETCDCTL_" + name)).filter(value -> !value.isBlank());
     }
 }

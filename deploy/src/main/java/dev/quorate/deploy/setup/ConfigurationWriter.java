@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Writes a configuration and the files next to it. Overwrites nothing, and removes the new files on failure.
-final class NewFiles {
+final class ConfigurationWriter {
     private final Path config;
     private final Optional<UserPrincipal> owner;
     private final Map<Path, String> secrets = new LinkedHashMap<>();
 
     /// `owner` will own the secrets, if the bot runs as a different user than this command.
-    NewFiles(Path config, Optional<UserPrincipal> owner) {
+    ConfigurationWriter(Path config, Optional<UserPrincipal> owner) {
         this.config = config.toAbsolutePath();
         this.owner = owner;
     }
@@ -45,7 +45,7 @@ final class NewFiles {
     }
 
     /// Adds a file to write, and returns its name, chosen so that no existing file has it.
-    String add(String name, String content) {
+    String addSecret(String name, String content) {
         var free = name;
         for (var number = 2; Files.exists(config.resolveSibling(free), LinkOption.NOFOLLOW_LINKS); number++) {
             free = number + "-" + name;

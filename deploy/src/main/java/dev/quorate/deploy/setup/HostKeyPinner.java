@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Shows the person the key of each host and jump host, and keeps those that are confirmed.
-final class Pinning {
+final class HostKeyPinner {
     private final OpenSsh ssh;
-    private final Dialog dialog;
+    private final SetupDialog dialog;
     private final Optional<String> trusted;
     private final Map<String, Optional<String>> lines = new LinkedHashMap<>();
 
     /// `trusted`: fingerprints that replace the question.
-    Pinning(OpenSsh ssh, Dialog dialog, Optional<String> trusted) {
+    HostKeyPinner(OpenSsh ssh, SetupDialog dialog, Optional<String> trusted) {
         this.ssh = ssh;
         this.dialog = dialog;
         this.trusted = trusted;
@@ -23,22 +23,22 @@ final class Pinning {
 
     /// Pins the keys on the whole way. If the name that the person's `ssh` uses shows no key, the member's own address
     /// is tried, and the route that is returned has it.
-    Route pin(Route route) throws IOException, InterruptedException {
+    SshRoute pin(SshRoute route) throws IOException, InterruptedException {
         for (var jump : route.jumps()) {
-            if (!lines.containsKey(jump.pinnedAs())) {
-                confirm("jump host ", jump, shown(jump));
+            if (!lines.containsKey(jump.knownHostsName())) {
+                confirm("jump host ", jump, fetchKey(jump));
             }
         }
-        var key = shown(route);
-        var other = route.at(route.login().host());
-        var otherKey = key.isEmpty() && !other.equals(route) ? shown(other) : Optional.<OpenSsh.HostKey>empty();
+        var key = fetchKey(route);
+        var other = route.withAddress(route.login().host());
+        var otherKey = key.isEmpty() && !other.equals(route) ? fetchKey(other) : Optional.<OpenSsh.HostKey>empty();
         var chosen = otherKey.isPresent() ? other : route;
         confirm("", chosen, key.or(() -> otherKey));
         return chosen;
     }
 
-    boolean isPinned(Route route) {
-        return lines.getOrDefault(route.pinnedAs(), Optional.empty()).isPresent()
+    boolean isPinned(SshRoute route) {
+        return lines.getOrDefault(route.knownHostsName(), Optional.empty()).isPresent()
                 && route.jump().map(this::isPinned).orElse(true);
     }
 
@@ -49,13 +49,13 @@ final class Pinning {
                 .collect(Collectors.joining());
     }
 
-    private Optional<OpenSsh.HostKey> shown(Route route) throws IOException, InterruptedException {
-        try (var _ = dialog.waiting("asking " + route.address() + " for its key")) {
-            return ssh.key(route);
+    private Optional<OpenSsh.HostKey> fetchKey(SshRoute route) throws IOException, InterruptedException {
+        try (var _ = dialog.showProgress("asking " + route.address() + " for its key")) {
+            return ssh.fetchHostKey(route);
         }
     }
 
-    private void confirm(String role, Route route, Optional<OpenSsh.HostKey> key) {
+    private void confirm(String role, SshRoute route, Optional<OpenSsh.HostKey> key) {
         dialog.say("  " + role + route.login().user() + "@" + route.address() + ", port "
                 + route.login().port()
                 + route.jump().map(jump -> ", through " + jump.address()).orElse("") + ": "
@@ -65,10 +65,10 @@ final class Pinning {
                                         + jump.login().name() + "` work without asking?")
                                 .orElse("ssh-keyscan gets no key")));
         lines.put(
-                route.pinnedAs(),
+                route.knownHostsName(),
                 key.filter(shown -> trusted.map(list ->
                                         List.of(list.split("[,\\s]+", -1)).contains(shown.fingerprint()))
-                                .orElseGet(() -> dialog.confirms("  Does this fingerprint match the one on the host?")))
+                                .orElseGet(() -> dialog.confirm("  Does this fingerprint match the one on the host?")))
                         .map(OpenSsh.HostKey::line));
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Writes the configuration for a cluster that was found, with a comment at every key.
-public final class Setup {
+public final class SetupWizard {
     static final String LOGIN = "[A-Za-z_][A-Za-z0-9._-]{0,31}";
 
     /// The values given as flags. Missing ones are asked for on the terminal.
@@ -34,48 +34,51 @@ public final class Setup {
 
     /// `grant` is the command that gives the bot its login on the hosts. If `tunneled`, it cannot see etcd before
     /// that.
-    public record Written(List<String> people, Optional<String> grant, boolean forService, boolean tunneled) {
+    public record Result(List<String> people, Optional<String> grant, boolean forService, boolean tunneled) {
         public boolean hasJumpHosts() {
-            return grant.filter(line -> line.contains(Grant.ON_JUMP_HOSTS)).isPresent();
+            return grant.filter(line -> line.contains(AccessGrantScript.ON_JUMP_HOSTS))
+                    .isPresent();
         }
     }
 
     private final Path config;
     private final Choices choices;
     private final Map<String, String> environment;
-    private final Dialog dialog;
+    private final SetupDialog dialog;
     private final OpenSsh ssh;
     private final Optional<UserPrincipal> service;
-    private final NewFiles files;
+    private final ConfigurationWriter files;
     private final StringBuilder text = new StringBuilder();
 
     /// Validates the input before any question is asked. `packaged`: the package's service would read this file.
-    public Setup(Path config, boolean packaged, Choices choices, Map<String, String> environment, Dialog dialog)
-            throws CannotSetUp {
+    public SetupWizard(
+            Path config, boolean packaged, Choices choices, Map<String, String> environment, SetupDialog dialog)
+            throws SetupException {
         if (!isFree(config)) {
-            throw new CannotSetUp(config + " already exists, so I wrote nothing. Name a new file with --config FILE.");
+            throw new SetupException(
+                    config + " already exists, so I wrote nothing. Name a new file with --config FILE.");
         }
-        if (!NewFiles.isWritable(config)) {
-            throw new CannotSetUp(
+        if (!ConfigurationWriter.isWritable(config)) {
+            throw new SetupException(
                     config + " is not writable for you. Use sudo, or name another file with --config FILE.");
         }
         if (!choices.name().orElse("main").matches("\\w[\\w.-]{0,62}")
                 || !choices.sshUser().orElse("root").matches(LOGIN)) {
-            throw new CannotSetUp(
+            throw new SetupException(
                     "--name and --ssh-user may only contain letters, digits, dots, dashes and underscores.");
         }
         if (choices.tunnel()
                 .filter(end -> choices.noSsh() || !end.matches("jump|host|loopback"))
                 .isPresent()) {
-            throw new CannotSetUp("--tunnel takes jump, host or loopback, and does not go with --no-ssh.");
+            throw new SetupException("--tunnel takes jump, host or loopback, and does not go with --no-ssh.");
         }
         this.config = config;
         this.choices = choices;
         this.environment = environment;
         this.dialog = dialog;
         this.ssh = new OpenSsh(environment);
-        this.service = packaged && isRoot() ? user(SecretFile.SERVICE_USER) : Optional.empty();
-        this.files = new NewFiles(config, service);
+        this.service = packaged && isRoot() ? findUser(SecretFile.SERVICE_USER) : Optional.empty();
+        this.files = new ConfigurationWriter(config, service);
     }
 
     public static boolean isRoot() {
@@ -83,10 +86,10 @@ public final class Setup {
     }
 
     public static boolean isFree(Path config) {
-        return NewFiles.isFree(config);
+        return ConfigurationWriter.isFree(config);
     }
 
-    private static Optional<UserPrincipal> user(String login) {
+    private static Optional<UserPrincipal> findUser(String login) {
         try {
             return Optional.of(
                     FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(login));
@@ -96,48 +99,49 @@ public final class Setup {
     }
 
     /// Finds the cluster, through SSH if need be, and writes its configuration.
-    public Written write(Hints hints, Clock clock) throws CannotSetUp, InterruptedException {
-        var inventory = FromInventory.read(hints, dialog);
-        var routes = routes(inventory);
-        var discovery = new Discovery(hints, environment, dialog, clock);
-        var urls = discovery.urls(inventory);
-        return write(discovery.find(urls, Ways.to(urls, choices, ssh, routes)), routes);
+    public Result write(ConnectionOptions connectionOptions, Clock clock) throws SetupException, InterruptedException {
+        var inventory = InventoryImport.read(connectionOptions, dialog);
+        var routes = newRouteFinder(inventory);
+        var discovery = new ClusterDiscovery(connectionOptions, environment, dialog, clock);
+        var urls = discovery.candidateUrls(inventory);
+        return write(discovery.find(urls, TunnelChooser.choose(urls, choices, ssh, routes)), routes);
     }
 
-    Routes routes(AnsibleInventory inventory) {
-        return new Routes(ssh, new FromInventory(inventory, dialog), choices.sshUser(), dialog);
+    SshRouteFinder newRouteFinder(AnsibleInventory inventory) {
+        return new SshRouteFinder(ssh, new InventoryImport(inventory, dialog), choices.sshUser(), dialog);
     }
 
-    Written write(Discovery.Found found, Routes routes) throws CannotSetUp, InterruptedException {
+    Result write(ClusterDiscovery.FoundCluster found, SshRouteFinder routes)
+            throws SetupException, InterruptedException {
         dialog.say("Found etcd " + found.version() + ", cluster " + found.id() + ": "
                 + found.endpoints().stream().map(Url::toString).collect(Collectors.joining(", ")));
-        var people = people();
+        var people = askForPeople();
         try {
-            key(
+            writeKey(
                     "store: sqlite:" + (service.isPresent() ? "/var/lib/quorate" : "state") + "/quorate.db",
                     "The record of all plans and runs. Snapshots are saved beside it.");
-            cluster(found);
-            var grant = ssh(found, routes);
-            key(
+            writeCluster(found);
+            var grant = setUpSsh(found, routes);
+            writeKey(
                     "people:",
                     "Who may ask and approve. A repair takes two people. Recovering a lost cluster takes three.");
-            people.forEach(login -> key(
+            people.forEach(login -> writeKey(
                     "  \"" + nameOf(login) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
                     "A login on this machine; the group etcd-oncall may approve."));
-            key("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
-            key(
+            writeKey("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
+            writeKey(
                     "  console: {socket: " + (service.isPresent() ? "/run/quorate" : "run") + "/chat.sock}",
                     "For `quorate chat`; open to the group of the socket's folder.");
             files.write(text.toString());
             dialog.say("Wrote " + config + ".");
-            return new Written(
+            return new Result(
                     people, grant, service.isPresent(), tunnelOf(found).isPresent());
         } catch (IOException e) {
-            throw new CannotSetUp(config + " was not written (" + e.getMessage() + "); use sudo, or --config FILE");
+            throw new SetupException(config + " was not written (" + e.getMessage() + "); use sudo, or --config FILE");
         }
     }
 
-    private List<String> people() throws CannotSetUp {
+    private List<String> askForPeople() throws SetupException {
         dialog.say("A repair takes two people: one asks, another approves. Recovering a lost cluster takes three.");
         var self = environment.getOrDefault("SUDO_USER", System.getProperty("user.name", "root"));
         var logins = List.of(choices.people()
@@ -147,11 +151,11 @@ public final class Setup {
                 .split("[,\\s]+", 0));
         if (logins.isEmpty()
                 || !logins.stream().allMatch(login -> login.matches("[A-Za-z][\\w.-]{0,31}(@[\\w.-]{1,64})?"))
-                || logins.stream().map(Setup::nameOf).distinct().count() < logins.size()) {
-            throw new CannotSetUp("Name each person's login once, as in alice,bob,carol.");
+                || logins.stream().map(SetupWizard::nameOf).distinct().count() < logins.size()) {
+            throw new SetupException("Name each person's login once, as in alice,bob,carol.");
         }
         logins.stream()
-                .filter(login -> user(login).isEmpty())
+                .filter(login -> findUser(login).isEmpty())
                 .forEach(login -> dialog.say("  This machine has no login " + login + " yet."));
         return logins;
     }
@@ -161,61 +165,62 @@ public final class Setup {
         return login.replaceFirst("@.*", "").toLowerCase(Locale.ROOT);
     }
 
-    private void cluster(Discovery.Found found) throws IOException, CannotSetUp {
-        key("clusters:", "One key for each cluster.");
-        key("  \"" + choices.name().orElse("main") + "\":", "The name that people type.");
-        key(
+    private void writeCluster(ClusterDiscovery.FoundCluster found) throws IOException, SetupException {
+        writeKey("clusters:", "One key for each cluster.");
+        writeKey("  \"" + choices.name().orElse("main") + "\":", "The name that people type.");
+        writeKey(
                 "    endpoints: "
                         + found.endpoints().stream()
                                 .map(url -> "\"" + url + "\"")
                                 .toList(),
                 "All members. Quorate connects to no other address.");
-        key(
+        writeKey(
                 "    cluster-id: \"" + found.id().hex() + "\"",
                 "Quorate refuses to plan for any other cluster. A restore changes the id.");
-        key("    rooms: [\"console:ops\"]", "Where its plans are asked for and approved.");
-        key("    watch: true", "Look at it all the time, and tell its rooms what changes. This only reads.");
+        writeKey("    rooms: [\"console:ops\"]", "Where its plans are asked for and approved.");
+        writeKey("    watch: true", "Look at it all the time, and tell its rooms what changes. This only reads.");
         if (found.endpoints().getFirst().scheme().equals("https")) {
             var tls = found.access()
                     .tls()
-                    .orElseThrow(() -> new CannotSetUp("Name the CA certificate of etcd with --cacert."));
-            key("    tls:", "Copy these files again when they are renewed.");
-            copy("ca", tls.ca());
+                    .orElseThrow(() -> new SetupException("Name the CA certificate of etcd with --cacert."));
+            writeKey("    tls:", "Copy these files again when they are renewed.");
+            copyTlsFile("ca", tls.ca());
             if (tls.client().isPresent()) {
-                copy("cert", tls.client().get().certificate());
-                copy("key", tls.client().get().key());
+                copyTlsFile("cert", tls.client().get().certificate());
+                copyTlsFile("key", tls.client().get().key());
             }
         }
         found.access()
                 .login()
-                .ifPresent(login -> key(
+                .ifPresent(login -> writeKey(
                         "    auth: {username: " + new TextNode(login.user()) + ", password-file: "
-                                + files.add("etcd-password", login.password().get()) + "}",
+                                + files.addSecret(
+                                        "etcd-password", login.password().get()) + "}",
                         "A user of etcd with the role root."));
     }
 
-    private void copy(String key, Path from) throws IOException {
-        key(
-                "      " + key + ": " + files.add("etcd-" + key + ".pem", Files.readString(from)),
+    private void copyTlsFile(String key, Path from) throws IOException {
+        writeKey(
+                "      " + key + ": " + files.addSecret("etcd-" + key + ".pem", Files.readString(from)),
                 "A copy of " + from + ".");
     }
 
-    private Optional<String> ssh(Discovery.Found found, Routes routes)
-            throws IOException, CannotSetUp, InterruptedException {
-        var pinning = new Pinning(ssh, dialog, choices.trusted());
-        var hosts = new ArrayList<Route>();
+    private Optional<String> setUpSsh(ClusterDiscovery.FoundCluster found, SshRouteFinder routes)
+            throws IOException, SetupException, InterruptedException {
+        var pinning = new HostKeyPinner(ssh, dialog, choices.trusted());
+        var hosts = new ArrayList<SshRoute>();
         if (!choices.noSsh()) {
             dialog.say(
                     "Repairs need a login on the hosts. On a host, `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`"
                             + " shows its key.");
             for (var host :
                     found.endpoints().stream().map(Url::address).distinct().toList()) {
-                hosts.add(pinning.pin(routes.to(host)));
+                hosts.add(pinning.pin(routes.findRoute(host)));
             }
         }
         var pinned = hosts.stream().filter(pinning::isPinned).toList();
         if (pinned.isEmpty()) {
-            withoutSsh(found);
+            continueWithoutSsh(found);
             return Optional.empty();
         }
         hosts.stream()
@@ -225,30 +230,30 @@ public final class Setup {
                         + " is not pinned, so I cannot repair it. To add it later, verify its"
                         + " fingerprint. Then add its `ssh-keyscan` line to known_hosts, and give the"
                         + " bot a login there."));
-        var pair = ssh.newKey();
-        logins(
+        var pair = ssh.generateKeyPair();
+        writeLogins(
                 hosts,
                 tunnelOf(found),
-                files.add("id_ed25519", pair.getFirst()),
-                files.add("known_hosts", pinning.knownHosts()));
-        return Optional.of(
-                new Grant(pair.getLast(), choices.sshUser(), found.endpoints(), tunnelOf(found)).line(pinned));
+                files.addSecret("id_ed25519", pair.getFirst()),
+                files.addSecret("known_hosts", pinning.knownHosts()));
+        return Optional.of(new AccessGrantScript(pair.getLast(), choices.sshUser(), found.endpoints(), tunnelOf(found))
+                .build(pinned));
     }
 
-    private static Optional<SshTunnel.End> tunnelOf(Discovery.Found found) {
+    private static Optional<SshTunnel.End> tunnelOf(ClusterDiscovery.FoundCluster found) {
         return found.access()
                 .tunnel()
-                .flatMap(way -> way instanceof OwnSshTunnel own ? Optional.of(own.end()) : Optional.empty());
+                .flatMap(way -> way instanceof OpenSshTunnel own ? Optional.of(own.end()) : Optional.empty());
     }
 
-    private void withoutSsh(Discovery.Found found) throws CannotSetUp {
+    private void continueWithoutSsh(ClusterDiscovery.FoundCluster found) throws SetupException {
         if (!choices.noSsh() && choices.trusted().isPresent()) {
-            throw new CannotSetUp(
+            throw new SetupException(
                     "No host key matches --trust, so I wrote nothing. Compare the fingerprints above with those on the"
                             + " hosts. A jump host needs its own.");
         }
         if (tunnelOf(found).isPresent()) {
-            throw new CannotSetUp(
+            throw new SetupException(
                     "I reach etcd only through SSH, and no host key is pinned, so I wrote nothing. Run this"
                             + " again on a terminal, or with --trust.");
         }
@@ -257,33 +262,33 @@ public final class Setup {
         if (!choices.noSsh()) {
             dialog.say("For repairs, move " + config + " away and run this again, on a terminal or with --trust.");
         }
-        key(
+        writeKey(
                 "    # ssh: {user: core, key: id_ed25519, known-hosts: known_hosts}",
                 "With a login that may use sudo I repair the hosts myself.");
     }
 
-    private void logins(List<Route> hosts, Optional<SshTunnel.End> tunnel, String key, String knownHosts) {
+    private void writeLogins(List<SshRoute> hosts, Optional<SshTunnel.End> tunnel, String key, String knownHosts) {
         var usual = hosts.stream()
                 .filter(host -> host.jump().isPresent())
                 .findFirst()
                 .orElse(hosts.getFirst());
-        key("    ssh:", "The login on the hosts. It is root there, through sudo.");
-        key("      user: \"" + choices.sshUser().orElse(Grant.ON_HOSTS) + "\"", "Who logs in.");
-        key("      port: " + usual.login().port(), "Where sshd listens.");
-        key("      key: " + key, "The bot's own key.");
-        key("      known-hosts: " + knownHosts, "The host keys that you confirmed. No other is trusted.");
+        writeKey("    ssh:", "The login on the hosts. It is root there, through sudo.");
+        writeKey("      user: \"" + choices.sshUser().orElse(AccessGrantScript.ON_HOSTS) + "\"", "Who logs in.");
+        writeKey("      port: " + usual.login().port(), "Where sshd listens.");
+        writeKey("      key: " + key, "The bot's own key.");
+        writeKey("      known-hosts: " + knownHosts, "The host keys that you confirmed. No other is trusted.");
         if (usual.jump().isPresent()) {
-            key("      jump: " + jumps(usual), "The jump hosts, from this machine outward.");
+            writeKey("      jump: " + formatJumps(usual), "The jump hosts, from this machine outward.");
         }
-        tunnel.ifPresent(end -> key("      tunnel: " + end.word(), "etcd's API goes through SSH too."));
-        key(
+        tunnel.ifPresent(end -> writeKey("      tunnel: " + end.word(), "etcd's API goes through SSH too."));
+        writeKey(
                 hosts.stream()
-                        .flatMap(host -> differences(host, usual).stream())
+                        .flatMap(host -> formatOverrides(host, usual).stream())
                         .collect(Collectors.joining(", ", "    hosts: {", "}")),
                 "Hosts with another login, and spare ones that may join.");
     }
 
-    private static Optional<String> differences(Route host, Route usual) {
+    private static Optional<String> formatOverrides(SshRoute host, SshRoute usual) {
         var keys = new ArrayList<String>();
         if (!host.address().equals(host.login().host())) {
             keys.add("address: \"" + host.address() + "\"");
@@ -291,23 +296,23 @@ public final class Setup {
         if (host.login().port() != usual.login().port()) {
             keys.add("port: " + host.login().port());
         }
-        if (!jumps(host).equals(jumps(usual))) {
-            keys.add("jump: " + jumps(host));
+        if (!formatJumps(host).equals(formatJumps(usual))) {
+            keys.add("jump: " + formatJumps(host));
         }
         return Optional.of("\"" + host.login().host() + "\": {" + String.join(", ", keys) + "}")
                 .filter(_ -> !keys.isEmpty());
     }
 
-    private static String jumps(Route host) {
+    private static String formatJumps(SshRoute host) {
         return host.jump().isEmpty()
                 ? "none"
                 : host.jumps().stream()
-                        .map(jump -> "\"" + Grant.ON_JUMP_HOSTS + "@" + jump.place() + "\"")
+                        .map(jump -> "\"" + AccessGrantScript.ON_JUMP_HOSTS + "@" + jump.hostAndPort() + "\"")
                         .toList()
                         .toString();
     }
 
-    private void key(String line, String comment) {
+    private void writeKey(String line, String comment) {
         text.repeat(" ", line.length() - line.stripLeading().length())
                 .append("# ")
                 .append(TextEscaper.escapeLine(comment))

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// `from=` gets the address that this host really sees.
 ///
 /// - `user`: an existing login to use, in place of a user of the bot's own
-record Grant(String publicKey, Optional<String> user, List<Url> endpoints, Optional<SshTunnel.End> tunnel) {
+record AccessGrantScript(String publicKey, Optional<String> user, List<Url> endpoints, Optional<SshTunnel.End> tunnel) {
     /// Not `quorate`, because the package's service has that name and must not get sudo.
     static final String ON_HOSTS = "quorate-bot";
 
@@ -25,90 +25,90 @@ record Grant(String publicKey, Optional<String> user, List<Url> endpoints, Optio
 
     private static final String APPEND = "umask 077; mkdir -p .ssh; cat >>.ssh/authorized_keys";
 
-    private record Call(String options, String script) {}
+    private record SshCall(String options, String script) {}
 
-    String line(List<Route> hosts) {
-        var calls = new LinkedHashMap<Call, Set<String>>();
-        hosts.forEach(host -> add(calls, host, onHost()));
-        var targets = new LinkedHashMap<Route, Set<String>>();
+    String build(List<SshRoute> hosts) {
+        var calls = new LinkedHashMap<SshCall, Set<String>>();
+        hosts.forEach(host -> addCall(calls, host, hostScript()));
+        var targets = new LinkedHashMap<SshRoute, Set<String>>();
         for (var host : hosts) {
             for (var hop : Stream.concat(host.jumps().stream(), Stream.of(host)).toList()) {
                 hop.jump()
                         .ifPresent(jump -> targets.computeIfAbsent(jump, _ -> new TreeSet<>())
-                                .add(hop.place()));
+                                .add(hop.hostAndPort()));
             }
             host.jump()
                     .filter(_ -> tunnel.equals(Optional.of(SshTunnel.End.JUMP)))
                     .map(targets::get)
-                    .ifPresent(places -> places.addAll(dialed(SshTunnel.End.JUMP)));
+                    .ifPresent(places -> places.addAll(dialedAddresses(SshTunnel.End.JUMP)));
         }
         // One line for each jump host, however the members name it: sshd heeds only the first line of a key.
         var byPlace = new LinkedHashMap<String, Set<String>>();
-        targets.forEach((jump, places) ->
-                byPlace.computeIfAbsent(jump.place(), _ -> new TreeSet<>()).addAll(places));
+        targets.forEach((jump, places) -> byPlace.computeIfAbsent(jump.hostAndPort(), _ -> new TreeSet<>())
+                .addAll(places));
         targets.keySet()
-                .forEach(jump -> Optional.ofNullable(byPlace.remove(jump.place()))
-                        .ifPresent(places -> add(calls, jump, onJumpHost(places))));
+                .forEach(jump -> Optional.ofNullable(byPlace.remove(jump.hostAndPort()))
+                        .ifPresent(places -> addCall(calls, jump, jumpHostScript(places))));
         return calls.entrySet().stream()
                 .map(call -> "for host in " + String.join(" ", call.getValue()) + "; do ssh"
                         + call.getKey().options() + " -t ssh://$host "
-                        + OpenSsh.quoted(call.getKey().script()) + "; done")
+                        + OpenSsh.quote(call.getKey().script()) + "; done")
                 .collect(Collectors.joining("; "));
     }
 
-    private static void add(Map<Call, Set<String>> calls, Route route, String script) {
+    private static void addCall(Map<SshCall, Set<String>> calls, SshRoute route, String script) {
         var login = route.login();
-        var isDetour = route.unusable().contains(Route.PROXY_COMMAND);
+        var isDetour = route.unusable().contains(SshRoute.PROXY_COMMAND);
         var options = Stream.concat(
                         Stream.of("-oProxyCommand=none").filter(_ -> isDetour),
                         login.options().stream()
                                 .filter(option -> !option.matches("(?is)-o(User|Port)=.*"))
                                 .filter(option -> !(isDetour && OpenSsh.isProxy(option))))
-                .map(option -> " " + OpenSsh.quoted(option))
+                .map(option -> " " + OpenSsh.quote(option))
                 .collect(Collectors.joining());
         var name = login.name().contains(":") ? "\\[" + login.name() + "\\]" : login.name();
-        calls.computeIfAbsent(new Call(options, script), _ -> new LinkedHashSet<>())
+        calls.computeIfAbsent(new SshCall(options, script), _ -> new LinkedHashSet<>())
                 .add(login.user().replace("@", "%40") + "@" + name + ":" + login.port());
     }
 
-    private String onHost() {
-        var keyLine = keyLine(tunnel.filter(end -> end != SshTunnel.End.JUMP)
-                .map(end -> forwarding(dialed(end)))
+    private String hostScript() {
+        var keyLine = authorizedKeyLine(tunnel.filter(end -> end != SshTunnel.End.JUMP)
+                .map(end -> forwardingOptions(dialedAddresses(end)))
                 .orElse(""));
         return user.isPresent()
                 ? keyLine + " | (" + APPEND + "); [ $USER = root ] || sudo -kn true || "
-                        + sudoers("$USER", "-a /etc/sudoers.d/quorate")
-                : newUser(ON_HOSTS, keyLine) + " && " + sudoers(ON_HOSTS, "/etc/sudoers.d/" + ON_HOSTS);
+                        + sudoersScript("$USER", "-a /etc/sudoers.d/quorate")
+                : newUserScript(ON_HOSTS, keyLine) + " && " + sudoersScript(ON_HOSTS, "/etc/sudoers.d/" + ON_HOSTS);
     }
 
-    private String onJumpHost(Set<String> places) {
-        return newUser(ON_JUMP_HOSTS, keyLine(",command=\\\"false\\\"" + forwarding(places)));
+    private String jumpHostScript(Set<String> places) {
+        return newUserScript(ON_JUMP_HOSTS, authorizedKeyLine(",command=\\\"false\\\"" + forwardingOptions(places)));
     }
 
     /// A password of `*` matches nothing. useradd's own `!` would lock the account for keys too.
-    private static String newUser(String name, String keyLine) {
+    private static String newUserScript(String name, String keyLine) {
         return "id " + name + " >/dev/null 2>&1 || sudo useradd -m -s /bin/sh -p \"*\" " + name + " && " + keyLine
                 + " | sudo -Hu " + name + " sh -c \"cd && { " + APPEND + "; }\"";
     }
 
-    private static String sudoers(String name, String file) {
+    private static String sudoersScript(String name, String file) {
         return "echo \"" + name + " ALL=(root) NOPASSWD: ALL\" | sudo sh -c \"umask 0337; tee " + file + "\"";
     }
 
-    private String keyLine(String more) {
+    private String authorizedKeyLine(String more) {
         return "printf \"\\nrestrict,from=\\\"%s\\\"" + more + " " + publicKey + "\\n\" \"${SSH_CONNECTION%% *}\"";
     }
 
-    private static String forwarding(Set<String> places) {
+    private static String forwardingOptions(Set<String> places) {
         return places.stream()
                 .map(place -> ",permitopen=\\\"" + place + "\\\"")
                 .collect(Collectors.joining("", ",port-forwarding", ""));
     }
 
-    private Set<String> dialed(SshTunnel.End end) {
+    private Set<String> dialedAddresses(SshTunnel.End end) {
         return endpoints.stream()
                 .map(end::dialing)
-                .map(url -> Route.place(url.address(), url.port()))
+                .map(url -> SshRoute.hostAndPort(url.address(), url.port()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

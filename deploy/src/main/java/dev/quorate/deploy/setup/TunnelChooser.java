@@ -12,31 +12,32 @@ import java.util.Optional;
 
 /// The ways to etcd's API that `init` tries, the simplest first. An empty one is the direct way. It logs in somewhere
 /// only if `--tunnel` says so, or if the person's `ssh` has a jump host and the direct way is closed.
-final class Ways {
+final class TunnelChooser {
     private static final int KNOCK_MILLIS = 1000;
 
-    private Ways() {}
+    private TunnelChooser() {}
 
-    static List<Optional<SshTunnelPort>> to(List<Url> urls, Setup.Choices choices, OpenSsh ssh, Routes routes)
-            throws CannotSetUp, InterruptedException {
+    static List<Optional<SshTunnelPort>> choose(
+            List<Url> urls, SetupWizard.Choices choices, OpenSsh ssh, SshRouteFinder routes)
+            throws SetupException, InterruptedException {
         var ends = List.of(SshTunnel.End.values());
         if (choices.tunnel().isPresent()) {
             ends = ends.stream()
                     .filter(end -> end.word().equals(choices.tunnel().get()))
                     .toList();
         } else if (choices.noSsh()
-                || routes.to(urls.getFirst().address()).jump().isEmpty()
-                || isOpen(urls)) {
+                || routes.findRoute(urls.getFirst().address()).jump().isEmpty()
+                || isAnyPortOpen(urls)) {
             ends = List.of();
         }
         return ends.isEmpty()
                 ? List.of(Optional.empty())
                 : ends.stream()
-                        .map(end -> Optional.<SshTunnelPort>of(new OwnSshTunnel(ssh, routes, end)))
+                        .map(end -> Optional.<SshTunnelPort>of(new OpenSshTunnel(ssh, routes, end)))
                         .toList();
     }
 
-    private static boolean isOpen(List<Url> urls) {
+    private static boolean isAnyPortOpen(List<Url> urls) {
         return urls.stream()
                 .map(url -> new InetSocketAddress(url.host(), url.port()))
                 .distinct()

@@ -10,30 +10,30 @@ import java.util.stream.Stream;
 ///
 /// - `address`: where sshd listens, as the last jump host or this machine names it
 /// - `unusable`: the options of `ssh` on this way that the bot lacks
-record Route(OpenSsh.Login login, Address address, Optional<Route> jump, List<String> unusable) {
+record SshRoute(OpenSsh.Login login, Address address, Optional<SshRoute> jump, List<String> unusable) {
     static final String PROXY_COMMAND = "ProxyCommand";
 
-    Route at(Address other) {
-        return new Route(login, other, jump, unusable);
+    SshRoute withAddress(Address other) {
+        return new SshRoute(login, other, jump, unusable);
     }
 
     /// The jump hosts, from this machine outward.
-    List<Route> jumps() {
+    List<SshRoute> jumps() {
         return jump.map(last ->
                         Stream.concat(last.jumps().stream(), Stream.of(last)).toList())
                 .orElse(List.of());
     }
 
-    String place() {
-        return place(address, login.port());
+    String hostAndPort() {
+        return hostAndPort(address, login.port());
     }
 
-    static String place(Address address, int port) {
+    static String hostAndPort(Address address, int port) {
         return (address.value().contains(":") ? "[" + address + "]" : address.value()) + ":" + port;
     }
 
     /// The first word of this host's line in known_hosts.
-    String pinnedAs() {
+    String knownHostsName() {
         return (login.port() == 22 ? address.value() : "[" + address + "]:" + login.port()).toLowerCase(Locale.ROOT);
     }
 }
