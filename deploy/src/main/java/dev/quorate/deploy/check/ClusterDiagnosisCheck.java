@@ -53,7 +53,7 @@ public final class ClusterDiagnosisCheck {
 
     /// A store that is missing or cannot be read has a line of its own.
     private static Map<ClusterName, Lineage> readLineages(Configuration configuration) {
-        try (var audit = OpenStore.forReading(configuration.store())) {
+        try (var audit = OpenStore.openReadOnly(configuration.store())) {
             var recorded = new LineageReader(audit);
             return configuration.clusters().stream()
                     .collect(Collectors.toMap(one -> one.inventory().name(), one -> recorded.read(one.inventory())));

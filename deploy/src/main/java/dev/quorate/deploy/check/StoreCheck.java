@@ -32,7 +32,7 @@ final class StoreCheck {
 
     private static List<CheckLine> checkPostgresql(StoreSettings.Postgresql store) {
         var lines = new ArrayList<CheckLine>();
-        try (var audit = OpenStore.forReading(store)) {
+        try (var audit = OpenStore.openReadOnly(store)) {
             lines.add(describeRuns("store " + store.address(), audit));
         } catch (StoreException e) {
             lines.add(CheckLine.fail(

@@ -28,7 +28,7 @@ record AuditRecordReader(Path config, CommandOutput streams) {
     }
 
     int withAuditRecord(ToIntFunction<SqlJournal> reader) {
-        try (var journal = OpenStore.forReading(ConfigurationFile.readStore(config))) {
+        try (var journal = OpenStore.openReadOnly(ConfigurationFile.readStore(config))) {
             return reader.applyAsInt(journal);
         } catch (StoreException e) {
             return streams.fail(String.valueOf(e.getMessage()));

@@ -32,7 +32,7 @@ record RecordBackupCommand(Arguments given, Clock clock, CommandOutput streams) 
         var backup = new Backup(Arguments.parsePath(given.get(FILE).orElseThrow()));
         var store = ConfigurationFile.readStore(given.configFile());
         return new AuditRecordReader(given.configFile(), streams).withAuditRecord(journal -> {
-            var key = OpenStore.key(store);
+            var key = OpenStore.readSigningKey(store);
             var end = writeBackup(backup, journal, key);
             return streams.print(List.of(
                     "Wrote " + backup.file()

@@ -10,7 +10,7 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.ExportVerifier;
-import dev.quorate.deploy.store.LostEvents;
+import dev.quorate.deploy.store.StoreRollback;
 import dev.quorate.journal.Backup;
 import dev.quorate.journal.SqlJournal;
 import dev.quorate.journal.SqliteJournal;
@@ -69,8 +69,10 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
 
     /// Returns a warning if the store is an older copy, which matches its hashes too.
     private String rollbackWarning(SqlJournal journal) {
-        return LostEvents.in(
-                        journal, LostEvents.bookmark(ConfigurationFile.readStore(given.configFile())), Optional.empty())
+        return StoreRollback.findEvidence(
+                        journal,
+                        StoreRollback.bookmarkFor(ConfigurationFile.readStore(given.configFile())),
+                        Optional.empty())
                 .map(evidence -> ". But the record has gone back in time. " + evidence)
                 .orElse("");
     }

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.port.Clock;
-import dev.quorate.deploy.store.LostEvents;
+import dev.quorate.deploy.store.StoreRollback;
 import dev.quorate.journal.Bookmark;
 import dev.quorate.journal.SqlJournal;
 import java.time.Duration;
@@ -20,7 +20,7 @@ record AuditRecordTakeover(SqlJournal journal, Bookmark bookmark, ReloadTracker 
 
     /// Clears the evidence of a rollback last, so that it is found again after a crash in between.
     void recover(Engine engine, Clock clock) {
-        var lost = LostEvents.in(journal, bookmark, reloads.lastEvent());
+        var lost = StoreRollback.findEvidence(journal, bookmark, reloads.lastEvent());
         if (lost.isPresent()) {
             LOG.warn("the record has gone back in time: {}", lost.get());
             engine.announce("My record has gone back in time. " + lost.get()

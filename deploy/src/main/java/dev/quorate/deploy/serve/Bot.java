@@ -23,8 +23,8 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.record.PageRunTexts;
-import dev.quorate.deploy.store.LostEvents;
 import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.deploy.store.StoreRollback;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.deploy.wiring.SystemResolver;
@@ -92,7 +92,7 @@ final class Bot {
         this.clock = clock;
         closeOnStop(store.journal());
         takeover = closeOnStop(
-                new AuditRecordTakeover(store.journal(), LostEvents.bookmark(configuration.store()), reloads));
+                new AuditRecordTakeover(store.journal(), StoreRollback.bookmarkFor(configuration.store()), reloads));
         var kept = store.store();
         var clusters = configuration.clusters().stream()
                 .map(cluster -> connectCluster(access, cluster))

@@ -101,7 +101,7 @@ public final class LeadershipLoop {
                 return;
             }
             journal = SqliteJournal.open(store.file());
-            startTurn(OpenStore.alone(store, journal), () -> {});
+            startTurn(OpenStore.forSingleBot(store, journal), () -> {});
         }
         LOG.error("the bot ends: {}", journal.awaitFailure());
     }
@@ -128,7 +128,7 @@ public final class LeadershipLoop {
     /// If the bot cannot be created, nothing is in progress, so `whenQuiet` runs immediately.
     private LeaderTurn createTurn(OpenStore store, Runnable whenQuiet) {
         try {
-            store.mismatch().ifPresent(first -> {
+            store.findHashMismatch().ifPresent(first -> {
                 throw new StartupException("the record does not match its hashes, so the bot will not start: " + first
                         + " Keep this record as evidence. Then restore an intact backup, or set `store` to a"
                         + " new, empty one.");
@@ -147,7 +147,7 @@ public final class LeadershipLoop {
             while (!over.get()) {
                 var term = awaitLeadership(election);
                 try {
-                    startTurn(term.open(), () -> election.giveBack(term));
+                    startTurn(term.open(), () -> election.releaseLease(term));
                     LOG.warn("this bot leads no more: {}", term.awaitEnd());
                 } catch (StoreException e) {
                     LOG.warn("the turn did not begin, for the store did not do what was asked; another is tried", e);
@@ -166,17 +166,17 @@ public final class LeadershipLoop {
     }
 
     private LeaderElection.Term awaitLeadership(LeaderElection election) throws CannotListen, InterruptedException {
-        var atOnce = election.lead();
+        var atOnce = election.tryToLead();
         if (atOnce.isPresent()) {
             return atOnce.get();
         }
         if (standbyListener.get() == null) {
-            var made = new StandbyListener(configuration, election.whileStandingBy(), election::leader, clock);
+            var made = new StandbyListener(configuration, election.standbyStore(), election::leader, clock);
             standbyListener.set(made);
             made.listen();
             reloads.recordListening(configuration);
         }
-        var term = election.await(() -> standBy(election));
+        var term = election.awaitLeadership(() -> standBy(election));
         Optional.ofNullable(standbyListener.get()).ifPresent(StandbyListener::relayLastMessages);
         return term;
     }

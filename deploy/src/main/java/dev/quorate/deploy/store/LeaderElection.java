@@ -25,16 +25,16 @@ import org.slf4j.LoggerFactory;
 public final class LeaderElection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     /// The number of heartbeats per lease duration. The lease is lost if this many fail in a row.
     private static final int BEATS = 5;
 
     private final StoreSettings.Postgresql store;
     private final Clock clock;
     private final Standby standby;
-    private String said = "";
+    private String lastLogged = "";
     private boolean isStoreAway;
-    private volatile Optional<Term> owed = Optional.empty();
+    private volatile Optional<Term> unreleased = Optional.empty();
 
     /// Throws StoreException if the database does not exist or this bot cannot use it.
     public LeaderElection(StoreSettings.Postgresql store, Clock clock) {
@@ -42,9 +42,9 @@ public final class LeaderElection implements AutoCloseable {
         this.clock = clock;
         this.standby = Standby.at(
                 store.address(),
-                OpenStore.read(store.password()),
-                store.key().map(key -> new SharedKey(OpenStore.read(key), seen(store))),
-                me(),
+                OpenStore.readSecret(store.password()),
+                store.key().map(key -> new SharedKey(OpenStore.readSecret(key), signedMarkerFile(store))),
+                processName(),
                 LeaseTiming.of(store.lease()),
                 new SystemMonotonicClock(clock));
         try {
@@ -55,7 +55,7 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    private static Path seen(StoreSettings.Postgresql store) {
+    private static Path signedMarkerFile(StoreSettings.Postgresql store) {
         return store.folder()
                 .resolve(URLEncoder.encode(store.address().database(), StandardCharsets.UTF_8) + ".signed");
     }
@@ -68,7 +68,7 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    private static String me() {
+    private static String processName() {
         var number = ProcessHandle.current().pid() + "/"
                 + Integer.toHexString(ThreadLocalRandom.current().nextInt());
         try {
@@ -79,29 +79,29 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /// Tries once to lead, and returns the term on success. The lease is then renewed until it is lost.
-    public Optional<Term> lead() {
-        return look().map(journal -> {
+    public Optional<Term> tryToLead() {
+        return tryAcquireLease().map(journal -> {
             LOG.info(
                     "this bot leads from now on, with epoch {}", journal.lease().epoch());
-            var beats = Thread.ofVirtual().name("lease").start(() -> beat(journal));
-            return new Term(OpenStore.led(store, journal), journal, beats);
+            var beats = Thread.ofVirtual().name("lease").start(() -> keepRenewingLease(journal));
+            return new Term(OpenStore.forLeader(store, journal), journal, beats);
         });
     }
 
     /// Keeps trying until this bot leads. Runs `afterEachTry` after each try that has failed.
-    public Term await(Runnable afterEachTry) throws InterruptedException {
+    public Term awaitLeadership(Runnable afterEachTry) throws InterruptedException {
         while (true) {
-            var term = lead();
+            var term = tryToLead();
             if (term.isPresent()) {
                 return term.get();
             }
             afterEachTry.run();
-            clock.pause(BETWEEN_LOOKS);
+            clock.pause(POLL_INTERVAL);
         }
     }
 
     /// Returns the store for messages that arrive while this bot stands by.
-    public dev.quorate.core.port.store.Store whileStandingBy() {
+    public dev.quorate.core.port.store.Store standbyStore() {
         return standby.store();
     }
 
@@ -126,42 +126,44 @@ public final class LeaderElection implements AutoCloseable {
 
     /// Releases the lease of a bot with nothing in progress, so that the next bot need not wait for it to expire. If
     /// the store is down, the release is retried with each poll until the store answers.
-    public void giveBack(Term term) {
+    public void releaseLease(Term term) {
         try {
             term.journal().giveBack();
-            owed = Optional.empty();
+            unreleased = Optional.empty();
         } catch (StoreException e) {
             LOG.warn("the lease was not given back yet: {}", e.getMessage());
-            owed = Optional.of(term);
+            unreleased = Optional.of(term);
         }
     }
 
-    private Optional<PostgresqlJournal> look() {
+    private Optional<PostgresqlJournal> tryAcquireLease() {
         try {
-            if (owed.isPresent()) {
-                owed.get().journal().giveBack();
-                owed = Optional.empty();
+            if (unreleased.isPresent()) {
+                unreleased.get().journal().giveBack();
+                unreleased = Optional.empty();
             }
             var journal = standby.lead();
             isStoreAway = false;
-            say(standby.leader().map(name -> "standing by: " + name + " leads").orElse("nobody leads"));
+            logIfChanged(standby.leader()
+                    .map(name -> "standing by: " + name + " leads")
+                    .orElse("nobody leads"));
             return journal;
         } catch (StoreException e) {
             isStoreAway = true;
-            say("standing by: " + e.getMessage());
+            logIfChanged("standing by: " + e.getMessage());
             return Optional.empty();
         }
     }
 
     /// Logs a message only when it changes, not every second.
-    private void say(String text) {
-        if (!text.equals(said)) {
+    private void logIfChanged(String text) {
+        if (!text.equals(lastLogged)) {
             LOG.info("{}", text);
-            said = text;
+            lastLogged = text;
         }
     }
 
-    private void beat(PostgresqlJournal journal) {
+    private void keepRenewingLease(PostgresqlJournal journal) {
         var lease = journal.lease();
         try {
             while (lease.isHeld()) {
@@ -170,7 +172,7 @@ public final class LeaderElection implements AutoCloseable {
                 } catch (RuntimeException e) {
                     LOG.warn("a beat of the lease did not go through", e);
                 }
-                rest(lease);
+                awaitNextRenewal(lease);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -178,11 +180,11 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /// Sleeps until the next heartbeat. Checks the lease every second, so a term ends within a second of losing it.
-    private void rest(Lease lease) throws InterruptedException {
+    private void awaitNextRenewal(Lease lease) throws InterruptedException {
         var left = store.lease().dividedBy(BEATS);
         while (left.isPositive() && lease.isHeld()) {
-            clock.pause(left.compareTo(BETWEEN_LOOKS) < 0 ? left : BETWEEN_LOOKS);
-            left = left.minus(BETWEEN_LOOKS);
+            clock.pause(left.compareTo(POLL_INTERVAL) < 0 ? left : POLL_INTERVAL);
+            left = left.minus(POLL_INTERVAL);
         }
     }
 

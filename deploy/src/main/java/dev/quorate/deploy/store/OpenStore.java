@@ -24,11 +24,11 @@ import java.util.Optional;
 public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) {
 
     /// For a file that only this bot uses.
-    public static OpenStore alone(StoreSettings.Sqlite store, SqliteJournal journal) {
+    public static OpenStore forSingleBot(StoreSettings.Sqlite store, SqliteJournal journal) {
         return new OpenStore(journal, store.folder(), Optional.empty());
     }
 
-    static OpenStore led(StoreSettings.Postgresql store, PostgresqlJournal journal) {
+    static OpenStore forLeader(StoreSettings.Postgresql store, PostgresqlJournal journal) {
         return new OpenStore(journal, store.folder(), Optional.of(journal.lease()));
     }
 
@@ -48,19 +48,19 @@ public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) 
     }
 
     /// Opens the record read-only, even while bots write.
-    public static SqlJournal forReading(StoreSettings store) {
+    public static SqlJournal openReadOnly(StoreSettings store) {
         return switch (store) {
             case StoreSettings.Sqlite(var file) -> SqliteJournal.openForReading(file);
             case StoreSettings.Postgresql(var address, var password, var key, _, _) ->
-                PostgresqlJournal.openForReading(address, read(password), key.map(OpenStore::read));
+                PostgresqlJournal.openForReading(address, readSecret(password), key.map(OpenStore::readSecret));
         };
     }
 
     /// Returns the key that signs the record, if it has one.
-    public static Optional<String> key(StoreSettings store) {
+    public static Optional<String> readSigningKey(StoreSettings store) {
         return switch (store) {
             case StoreSettings.Sqlite(var file) -> Backup.keyOf(file);
-            case StoreSettings.Postgresql shared -> shared.key().map(OpenStore::read);
+            case StoreSettings.Postgresql shared -> shared.key().map(OpenStore::readSecret);
         };
     }
 
@@ -69,14 +69,14 @@ public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) 
         return switch (store) {
             case StoreSettings.Sqlite(var file) -> restore.into(file);
             case StoreSettings.Postgresql shared -> {
-                restore.into(shared.address(), read(shared.password()), key(shared));
+                restore.into(shared.address(), readSecret(shared.password()), readSigningKey(shared));
                 yield Optional.empty();
             }
         };
     }
 
     /// Describes the first mismatch between the record and its hashes, or returns empty if there is none.
-    public Optional<String> mismatch() {
+    public Optional<String> findHashMismatch() {
         return switch (journal.verify(Optional.empty())) {
             case Verification.Whole _ -> Optional.empty();
             case Verification.Broken(var first) -> Optional.of(first);
@@ -88,7 +88,7 @@ public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) 
         return lease.map(Lease::isHeld).orElse(true);
     }
 
-    static String read(SecretFile secret) {
+    static String readSecret(SecretFile secret) {
         try {
             return secret.read();
         } catch (IOException e) {

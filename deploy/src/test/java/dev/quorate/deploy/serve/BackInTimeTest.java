@@ -109,7 +109,7 @@ final class BackInTimeTest {
     }
 
     private RunProgress run() {
-        try (var record = OpenStore.forReading(ConfigurationFile.readStore(config()))) {
+        try (var record = OpenStore.openReadOnly(ConfigurationFile.readStore(config()))) {
             return RunProgress.of(record.entries(record.runs().getFirst()));
         }
     }
@@ -252,7 +252,7 @@ final class BackInTimeTest {
             var read = ConfigurationFile.read(config());
             String plan;
             try (var election = new LeaderElection((StoreSettings.Postgresql) read.store(), new SystemClock())) {
-                start(read, election.await(() -> {}).open(), reloads);
+                start(read, election.awaitLeadership(() -> {}).open(), reloads);
                 plan = approvedByBob();
                 assertThat(quorate("record", "backup", backup).text()).contains("up to 2:");
                 bobDenies(plan);
@@ -273,10 +273,10 @@ final class BackInTimeTest {
 
             assertThat(quorate("record", "restore", backup).exit()).isZero();
             try (var election = new LeaderElection((StoreSettings.Postgresql) read.store(), new SystemClock())) {
-                start(read, election.await(() -> {}).open(), new ReloadTracker(new SystemClock()));
+                start(read, election.awaitLeadership(() -> {}).open(), new ReloadTracker(new SystemClock()));
                 carolCannotStart(plan, RunState.VOID);
                 assertThat(run().last()).contains("older copy");
-                try (var record = OpenStore.forReading(read.store())) {
+                try (var record = OpenStore.openReadOnly(read.store())) {
                     assertThat(record.outbox().pending("console", 0, 100))
                             .anyMatch(entry -> entry.outgoing().notice().text().startsWith(WENT_BACK));
                 }

@@ -45,7 +45,7 @@ final class LeadershipLoopTest {
                 assertThatThrownBy(leadership::run)
                         .isInstanceOf(StartupException.class)
                         .hasMessageContaining("run forged has no proposal");
-                assertThat(other.lead()).isPresent();
+                assertThat(other.tryToLead()).isPresent();
             }
         }
     }
@@ -63,7 +63,7 @@ final class LeadershipLoopTest {
                 });
                 var led = new AtomicBoolean();
                 clock.pausing = () -> {
-                    led.set(other.lead().isPresent());
+                    led.set(other.tryToLead().isPresent());
                     leadership.stop();
                 };
                 leadership.run();

@@ -18,7 +18,7 @@ final class ServeParts {
 
     static OpenStore openSqlite(Configuration configuration) {
         var store = (StoreSettings.Sqlite) configuration.store();
-        return OpenStore.alone(store, SqliteJournal.open(store.file()));
+        return OpenStore.forSingleBot(store, SqliteJournal.open(store.file()));
     }
 
     static Bot bot(Configuration configuration, OpenStore store, Access access, Clock clock) {

@@ -55,18 +55,18 @@ final class LeaderElectionTest {
     void one_leads_the_other_knows_who_and_leads_when_the_lease_is_given_back() throws Exception {
         try (var ada = election("ada", new HandClock());
                 var bob = election("bob", new HandClock())) {
-            var first = ada.lead().orElseThrow();
+            var first = ada.tryToLead().orElseThrow();
             assertThat(first.open().mayAct()).isTrue();
-            assertThat(bob.lead()).isEmpty();
+            assertThat(bob.tryToLead()).isEmpty();
             assertThat(bob.leader()).hasValueSatisfying(name -> assertThat(name).contains("process "));
             assertThat(folder.resolve("bob")).isDirectory();
-            ada.giveBack(first);
+            ada.releaseLease(first);
             assertThat(first.open().mayAct()).isFalse();
-            var second = bob.await(() -> {});
+            var second = bob.awaitLeadership(() -> {});
             assertThat(second.open().mayAct()).isTrue();
             assertThat(second.journal().lease().epoch())
                     .isGreaterThan(first.journal().lease().epoch());
-            bob.giveBack(second);
+            bob.releaseLease(second);
         }
     }
 
@@ -74,7 +74,7 @@ final class LeaderElectionTest {
     void the_leader_beats_several_times_within_its_lease_and_its_turn_ends_with_the_lease() throws Exception {
         var clock = new HandClock();
         try (var ada = election("ada", clock)) {
-            var term = ada.lead().orElseThrow();
+            var term = ada.tryToLead().orElseThrow();
             var end = clock.now.plus(LEASE.multipliedBy(3));
             while (clock.now.isBefore(end)) {
                 clock.letPause();
@@ -85,7 +85,7 @@ final class LeaderElectionTest {
             assertThat(term.open().mayAct()).isFalse();
             clock.free.release();
             assertThat(term.awaitEnd()).isEqualTo("the lease ran out: no beat went through for 300 s");
-            ada.giveBack(term);
+            ada.releaseLease(term);
         }
     }
 

@@ -40,7 +40,8 @@ final class ReleasedCareTest {
     }
 
     private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
-        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+        assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
+                .isEmpty();
         assertThat(journal.runs())
                 .map(run -> RunProgress.of(journal.entries(run)).state())
                 .containsExactly(RunState.RUNNING, RunState.WAITING, RunState.DONE, RunState.NEEDS_PERSON);
@@ -69,7 +70,8 @@ final class ReleasedCareTest {
                 .containsOnly(told.id());
         assertThat(incidents(journal).getLast().text()).startsWith("Over.");
         assertThat(ReleasedStore.newest(journal, "prod-us").state()).isEqualTo(RunState.NEEDS_PERSON);
-        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+        assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
+                .isEmpty();
     }
 
     private static List<Notice> notices(SqlJournal journal) {

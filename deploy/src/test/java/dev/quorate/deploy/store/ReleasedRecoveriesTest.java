@@ -35,7 +35,8 @@ final class ReleasedRecoveriesTest {
     }
 
     private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
-        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+        assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
+                .isEmpty();
         assertThat(journal.runs())
                 .map(run -> RunProgress.of(journal.entries(run)).state())
                 .containsExactly(RunState.RUNNING, RunState.WAITING, RunState.FAILED);
@@ -55,6 +56,7 @@ final class ReleasedRecoveriesTest {
             ReleasedStore.isDone(journal, "prod-ap");
         }
 
-        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+        assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
+                .isEmpty();
     }
 }

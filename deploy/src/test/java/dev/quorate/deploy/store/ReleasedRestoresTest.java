@@ -41,7 +41,8 @@ final class ReleasedRestoresTest {
     }
 
     private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
-        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+        assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
+                .isEmpty();
         assertThat(journal.runs())
                 .map(run -> RunProgress.of(journal.entries(run)).state())
                 .containsExactly(
@@ -65,7 +66,8 @@ final class ReleasedRestoresTest {
 
         knowsBothIds(journal, "prod-eu");
         knowsBothIds(journal, "prod-us");
-        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+        assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
+                .isEmpty();
     }
 
     private static void knowsBothIds(SqlJournal journal, String cluster) {

@@ -58,11 +58,11 @@ final class ReleasedStoreTest {
                     : Optional.of(new SecretFile(Files.writeString(folder.resolve("key"), secret)));
             var store =
                     new StoreSettings.Postgresql(database.address(), new SecretFile(password), key, folder, NO_BEAT_IN);
-            try (var reading = OpenStore.forReading(store)) {
+            try (var reading = OpenStore.openReadOnly(store)) {
                 isReadBeforeABotOfTodayStarts(reading);
             }
             try (var election = new LeaderElection(store, new WithoutPauses());
-                    var journal = election.lead().orElseThrow().journal()) {
+                    var journal = election.tryToLead().orElseThrow().journal()) {
                 isWholeAndGoesOn(journal);
             }
         }
@@ -76,7 +76,8 @@ final class ReleasedStoreTest {
     }
 
     private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
-        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+        assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
+                .isEmpty();
         assertThat(journal.runs())
                 .hasSize(4)
                 .allSatisfy(run -> assertThat(journal.entries(run)).isNotEmpty());
@@ -98,7 +99,8 @@ final class ReleasedStoreTest {
         assertThat(ReleasedStore.newest(journal, "prod-us").votes())
                 .extracting("person")
                 .containsExactlyInAnyOrder("bob", "carol");
-        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+        assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
+                .isEmpty();
     }
 
     /// A clock whose `pause` never returns; the lease is longer than this test.

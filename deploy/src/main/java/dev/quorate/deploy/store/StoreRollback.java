@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds evidence that the store was rolled back to an older copy.
-public final class LostEvents {
-    private LostEvents() {}
+public final class StoreRollback {
+    private StoreRollback() {}
 
-    public static Bookmark bookmark(StoreSettings store) {
+    public static Bookmark bookmarkFor(StoreSettings store) {
         return Bookmark.below(
                 store.folder(),
                 switch (store) {
@@ -24,7 +24,8 @@ public final class LostEvents {
     /// Returns the evidence as whole sentences.
     ///
     /// - `remembered`: the last event that this process wrote
-    public static Optional<String> in(SqlJournal journal, Bookmark bookmark, Optional<AuditCheckpoint> remembered) {
+    public static Optional<String> findEvidence(
+            SqlJournal journal, Bookmark bookmark, Optional<AuditCheckpoint> remembered) {
         var restored = journal.backedUpAt().map(at -> "It is a backup from " + Utc.day(at) + ".");
         var missing = Stream.concat(remembered.stream(), bookmark.read().stream())
                 .filter(last -> !journal.has(last))
