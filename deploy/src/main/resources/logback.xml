@@ -2,7 +2,7 @@
      of other people's code only warnings are of interest. -->
 <configuration>
   <!-- Secrets are hidden first, while a key still has its lines. -->
-  <conversionRule conversionWord="hidden" class="dev.quorate.deploy.wiring.HiddenInLog"/>
+  <conversionRule conversionWord="hidden" class="dev.quorate.deploy.wiring.LogRedactor"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

@@ -9,7 +9,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
-        SystemResolver.outlastOutages();
+        SystemResolver.keepStaleAddresses();
         JavaProxyDefaults.correct();
         System.exit(new Cli(System.out, System.err).run(arguments));
     }

@@ -42,7 +42,7 @@ public record CheckUpgradeCommand(
         var configuration = ConfigurationFile.read(given.configFile());
         JavaLoggingBridge.redirect();
         try (var connections = new ClusterConnections(configuration, clock)) {
-            return checkClusters(connections.named(cluster, given.configFile()));
+            return checkClusters(connections.selectByName(cluster, given.configFile()));
         }
     }
 

@@ -48,7 +48,10 @@ record RenderCommand(Arguments given, Clock clock, CommandOutput streams) implem
         JavaLoggingBridge.redirect();
         try (var connections = new ClusterConnections(configuration, clock)) {
             return render(
-                    connections.named(given.get(CLUSTER), given.configFile()).getFirst(), host);
+                    connections
+                            .selectByName(given.get(CLUSTER), given.configFile())
+                            .getFirst(),
+                    host);
         }
     }
 

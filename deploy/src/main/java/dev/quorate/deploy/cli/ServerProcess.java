@@ -16,8 +16,8 @@ import dev.quorate.deploy.serve.StartupException;
 import dev.quorate.deploy.serve.SystemdWatchdog;
 import dev.quorate.deploy.serve.WebServer;
 import dev.quorate.deploy.wiring.BuildInfo;
+import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
-import dev.quorate.deploy.wiring.Wiring;
 import dev.quorate.deploy.yaml.InvalidValue;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class ServerProcess {
     }
 
     private LeadershipLoop newLeadershipLoop(Configuration read, Clock time) {
-        return new LeadershipLoop(read, Wiring.of(read, time), time, web, reloads, this::announceReady);
+        return new LeadershipLoop(read, ClusterWiring.of(read, time), time, web, reloads, this::announceReady);
     }
 
     /// Returns only if the bot could not start or its disk failed. Otherwise the bot runs until the process ends.

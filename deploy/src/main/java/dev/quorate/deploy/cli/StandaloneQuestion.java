@@ -30,9 +30,9 @@ import dev.quorate.deploy.setup.SetupException;
 import dev.quorate.deploy.setup.SetupWizard;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
+import dev.quorate.deploy.wiring.HostsWithoutSsh;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
-import dev.quorate.deploy.wiring.NoHosts;
-import dev.quorate.deploy.wiring.RedactedEtcd;
+import dev.quorate.deploy.wiring.RedactingEtcd;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.deploy.yaml.InvalidValue;
 import dev.quorate.etcd.EtcdByGeneration;
@@ -95,14 +95,14 @@ record StandaloneQuestion(
         try (var etcd = new EtcdByGeneration(found.access(), clock)) {
             return answerForClusters(List.of(new ConnectedCluster(
                     new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
-                    new RedactedEtcd(new StallAwareEtcdPort(etcd, clock), new Redactor()),
-                    new NoHosts(clock))));
+                    new RedactingEtcd(new StallAwareEtcdPort(etcd, clock), new Redactor()),
+                    new HostsWithoutSsh(clock))));
         }
     }
 
     private int run(Configuration configuration) throws InterruptedException {
         try (var connections = new ClusterConnections(configuration, clock)) {
-            var wanted = connections.named(call.cluster(), call.config().orElse(Usage.CONFIG));
+            var wanted = connections.selectByName(call.cluster(), call.config().orElse(Usage.CONFIG));
             // Warms up: a process's first look waits for class loading, which must not be mistaken for a silent
             // member.
             try (var _ = streams.showProgress("looking")) {

@@ -25,7 +25,7 @@ import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.record.PageRunTexts;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.store.StoreRollback;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.http.Routes;
@@ -66,7 +66,7 @@ final class Bot {
     private final OpenStore store;
     private final Clock clock;
     private final Engine engine;
-    private final Access access;
+    private final ClusterConnector clusterConnector;
     private final WebServer web;
     private final Optional<Site> site;
     private final ReloadTracker reloads;
@@ -80,7 +80,7 @@ final class Bot {
     Bot(
             Configuration configuration,
             OpenStore store,
-            Access access,
+            ClusterConnector clusterConnector,
             Clock clock,
             WebServer web,
             ReloadTracker reloads) {
@@ -88,14 +88,14 @@ final class Bot {
         this.reloads = reloads;
         this.configuration = configuration;
         this.store = store;
-        this.access = access;
+        this.clusterConnector = clusterConnector;
         this.clock = clock;
         closeOnStop(store.journal());
         takeover = closeOnStop(
                 new AuditRecordTakeover(store.journal(), StoreRollback.bookmarkFor(configuration.store()), reloads));
         var kept = store.store();
         var clusters = configuration.clusters().stream()
-                .map(cluster -> connectCluster(access, cluster))
+                .map(cluster -> connectCluster(clusterConnector, cluster))
                 .toList();
         engine = closeOnStop(new Engine(
                 new EngineParts(
@@ -149,7 +149,7 @@ final class Bot {
         }
         takeover.recover(engine, clock);
         engine.warnInStatus(reloads::statusWarning);
-        runPeriodically(TRIM, "idle connections", access::closeIdle);
+        runPeriodically(TRIM, "idle connections", clusterConnector::closeIdle);
         var heartbeat = new Heartbeat(clock);
         runPeriodically(TICK, "expiry", () -> heartbeat.around(engine::tick));
         var forgeries = new ForgeryMonitor(store.journal(), engine::announce, clock);
@@ -212,7 +212,7 @@ final class Bot {
                         engine.watch(),
                         store.journal(),
                         new PageRunTexts(store.journal().store()),
-                        access.redaction(),
+                        clusterConnector.redaction(),
                         clock),
                 web.sessions(clock));
     }
@@ -302,8 +302,8 @@ final class Bot {
         return parked;
     }
 
-    private ClusterPorts connectCluster(Access access, ClusterSettings cluster) {
-        var ports = access.into(cluster);
+    private ClusterPorts connectCluster(ClusterConnector clusterConnector, ClusterSettings cluster) {
+        var ports = clusterConnector.connect(cluster);
         ports.open().forEach(opened::push);
         return ClusterPorts.of(
                 cluster.inventory(),

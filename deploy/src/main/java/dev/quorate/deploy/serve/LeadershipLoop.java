@@ -7,7 +7,7 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.store.OpenStore;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.http.Routes;
 import dev.quorate.http.page.Site;
 import dev.quorate.journal.SqliteJournal;
@@ -30,7 +30,7 @@ public final class LeadershipLoop {
     private static final Duration BEFORE_ANOTHER_TURN = Duration.ofSeconds(2);
 
     private final Configuration configuration;
-    private final Access access;
+    private final ClusterConnector clusterConnector;
     private final Clock clock;
     private final Runnable ready;
     private final WebServer web;
@@ -47,7 +47,7 @@ public final class LeadershipLoop {
     /// - `ready`: called at the start of each turn as leader, once the bot is listening
     public LeadershipLoop(
             Configuration configuration,
-            Access access,
+            ClusterConnector clusterConnector,
             Clock clock,
             WebServer web,
             ReloadTracker reloads,
@@ -55,10 +55,10 @@ public final class LeadershipLoop {
         this.web = web;
         this.reloads = reloads;
         this.configuration = configuration;
-        this.access = access;
+        this.clusterConnector = clusterConnector;
         this.clock = clock;
         this.ready = ready;
-        storeless = new StorelessWatch(configuration, access, clock);
+        storeless = new StorelessWatch(configuration, clusterConnector, clock);
     }
 
     /// Blocks until the loop is ended or a lone bot's disk fails. One of several bots takes all its turns in this
@@ -133,7 +133,7 @@ public final class LeadershipLoop {
                         + " Keep this record as evidence. Then restore an intact backup, or set `store` to a"
                         + " new, empty one.");
             });
-            return new LeaderTurn(new Bot(configuration, store, access, clock, web, reloads), whenQuiet);
+            return new LeaderTurn(new Bot(configuration, store, clusterConnector, clock, web, reloads), whenQuiet);
         } catch (RuntimeException e) {
             store.journal().close();
             whenQuiet.run();

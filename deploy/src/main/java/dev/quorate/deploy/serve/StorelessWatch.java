@@ -21,7 +21,7 @@ import dev.quorate.core.watch.polling.WatchStore;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.runbooks.Runbooks;
@@ -51,7 +51,7 @@ final class StorelessWatch implements AutoCloseable {
     private static final Duration UNTIL_LEADING = Duration.ofMinutes(6);
 
     private final Configuration configuration;
-    private final Access access;
+    private final ClusterConnector clusterConnector;
     private final Clock clock;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Map<ClusterName, Instant> quiets = Map.of();
@@ -59,9 +59,9 @@ final class StorelessWatch implements AutoCloseable {
     private Duration closedAt = Duration.ZERO;
     private boolean isOn;
 
-    StorelessWatch(Configuration configuration, Access access, Clock clock) {
+    StorelessWatch(Configuration configuration, ClusterConnector clusterConnector, Clock clock) {
         this.configuration = configuration;
-        this.access = access;
+        this.clusterConnector = clusterConnector;
         this.clock = clock;
     }
 
@@ -124,7 +124,7 @@ final class StorelessWatch implements AutoCloseable {
     }
 
     private ClusterPorts connectReadOnly(ClusterSettings cluster) {
-        var ports = access.into(cluster);
+        var ports = clusterConnector.connect(cluster);
         ports.open().forEach(opened::push);
         return ClusterPorts.of(
                 cluster.inventory(),

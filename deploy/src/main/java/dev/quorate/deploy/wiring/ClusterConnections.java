@@ -20,17 +20,17 @@ public final class ClusterConnections implements AutoCloseable {
     private final List<ConnectedCluster> connectedClusters;
 
     public ClusterConnections(Configuration configuration, Clock clock) {
-        var wiring = Wiring.of(configuration, clock);
+        var wiring = ClusterWiring.of(configuration, clock);
         connectedClusters = configuration.clusters().stream()
                 .map(cluster -> {
-                    var etcd = wiring.etcd(cluster);
-                    var ssh = cluster.ssh().map(login -> wiring.hosts(cluster, login));
+                    var etcd = wiring.createEtcdClient(cluster);
+                    var ssh = cluster.ssh().map(login -> wiring.createSshHosts(cluster, login));
                     etcds.add(etcd);
                     ssh.ifPresent(hosts::add);
                     return new ConnectedCluster(
                             cluster.inventory(),
-                            new RedactedEtcd(new StallAwareEtcdPort(etcd, clock), wiring.redaction()),
-                            ssh.isPresent() ? new StallAwareHostPort(ssh.get(), clock) : new NoHosts(clock));
+                            new RedactingEtcd(new StallAwareEtcdPort(etcd, clock), wiring.redaction()),
+                            ssh.isPresent() ? new StallAwareHostPort(ssh.get(), clock) : new HostsWithoutSsh(clock));
                 })
                 .toList();
     }
@@ -40,7 +40,7 @@ public final class ClusterConnections implements AutoCloseable {
     }
 
     /// Returns all clusters if no name is given. Letter case matters only if two names differ in nothing else.
-    public List<ConnectedCluster> named(Optional<String> wanted, Path config) {
+    public List<ConnectedCluster> selectByName(Optional<String> wanted, Path config) {
         if (wanted.isEmpty()) {
             return connectedClusters;
         }

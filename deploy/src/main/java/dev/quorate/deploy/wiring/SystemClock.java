@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 
 /// This machine's clock. It is the only class of the product that reads the wall-clock time.
 public final class SystemClock implements Clock {
-    private static final String BOOT = read();
+    private static final String BOOT = readBootId();
 
-    private final LostTimeMeter meter = new LostTimeMeter(this::elapsed);
+    private final CpuStarvationMeter meter = new CpuStarvationMeter(this::elapsed);
 
     @Override
     public Instant now() {
@@ -30,7 +30,7 @@ public final class SystemClock implements Clock {
         return BOOT;
     }
 
-    private static String read() {
+    private static String readBootId() {
         try {
             return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
         } catch (IOException _) {
@@ -40,12 +40,12 @@ public final class SystemClock implements Clock {
 
     @Override
     public <T> Measured<T> measureStall(Supplier<T> wait) {
-        return meter.timed(wait);
+        return meter.measure(wait);
     }
 
     @Override
     public Duration recentStall() {
-        return meter.lately();
+        return meter.recentlyLost();
     }
 
     @Override

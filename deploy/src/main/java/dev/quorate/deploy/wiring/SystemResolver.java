@@ -25,7 +25,7 @@ public final class SystemResolver implements DnsResolver {
     /// Lets every connection of this process use a name's last addresses while DNS fails, as it may when the etcd
     /// behind it is down. Pinned keys, certificates and the cluster id still decide who is trusted there.
     /// Java reads this setting once, before it resolves its first name.
-    public static void outlastOutages() {
+    public static void keepStaleAddresses() {
         Security.setProperty("networkaddress.cache.stale.ttl", Long.toString(STALE.toSeconds()));
     }
 
@@ -38,7 +38,7 @@ public final class SystemResolver implements DnsResolver {
         for (var name : names) {
             Thread.ofPlatform().daemon().name("resolve-" + name).start(() -> {
                 try {
-                    found.put(name, addresses(name));
+                    found.put(name, lookUpAddresses(name));
                 } catch (UnknownHostException e) {
                     LOG.debug("{} does not resolve", name, e);
                 } finally {
@@ -52,7 +52,7 @@ public final class SystemResolver implements DnsResolver {
         return Map.copyOf(found);
     }
 
-    private static Set<Address> addresses(Address name) throws UnknownHostException {
+    private static Set<Address> lookUpAddresses(Address name) throws UnknownHostException {
         return Arrays.stream(InetAddress.getAllByName(name.value()))
                 .map(address -> new Address(address.getHostAddress().replaceFirst("%.*", "")))
                 .collect(Collectors.toUnmodifiableSet());

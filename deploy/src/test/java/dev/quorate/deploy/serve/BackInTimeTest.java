@@ -17,7 +17,7 @@ import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.store.OpenStore;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -80,7 +80,7 @@ final class BackInTimeTest {
         var bot = new Bot(
                 read,
                 open,
-                _ -> new Access.Ports(cluster, cluster, List.of()),
+                _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()),
                 new SystemClock(),
                 ServeParts.web(),
                 process);

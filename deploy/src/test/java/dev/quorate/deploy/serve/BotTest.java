@@ -10,8 +10,8 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.deploy.wiring.Wiring;
 import dev.quorate.etcd.EventLoops;
 import dev.quorate.host.SharedSsh;
 import java.io.ByteArrayOutputStream;
@@ -44,7 +44,7 @@ final class BotTest {
         var bot = ServeParts.bot(
                 configuration,
                 ServeParts.openSqlite(configuration),
-                new Wiring(
+                new ClusterWiring(
                         temporary,
                         new SystemClock(),
                         new Redactor(),

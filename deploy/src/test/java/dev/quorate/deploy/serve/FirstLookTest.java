@@ -12,7 +12,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,10 @@ final class FirstLookTest {
         var etcd = new SimulatedCluster(new ClusterName("lab"), 1, clock);
         var store = ServeParts.openSqlite(configuration);
         var bot = ServeParts.bot(
-                configuration, store, _ -> new Access.Ports(etcd, new BreakingHosts(etcd), List.of()), clock);
+                configuration,
+                store,
+                _ -> new ClusterConnector.OpenPorts(etcd, new BreakingHosts(etcd), List.of()),
+                clock);
         bot.start(() -> {});
         assertThat(Files.exists(folder.resolve("chat.sock"))).isTrue();
         assertThat(bot.stop(Await.DEADLINE)).isTrue();

@@ -9,7 +9,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class LeaderProcess implements AutoCloseable {
         var cluster = KeptCluster.ofThree(Path.of(arguments[2]), "lab", new SystemClock())
                 .ports();
         var etcd = new Stalling(cluster, orders);
-        var ports = new Access.Ports(etcd, cluster, List.of());
+        var ports = new ClusterConnector.OpenPorts(etcd, cluster, List.of());
         var choices = new Choices("10s", "\"console:ops\"", "");
         var bot = new ServedBot(ServedBot.folder(Path.of(arguments[0])), arguments[1], choices, _ -> ports);
         Await.until("a bot that leads", () -> bot.leadership() == 1);

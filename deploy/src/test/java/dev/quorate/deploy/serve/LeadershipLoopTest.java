@@ -13,7 +13,7 @@ import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.store.LeaderElection;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +38,7 @@ final class LeadershipLoopTest {
             var clock = new SystemClock();
             try (var other = new LeaderElection((StoreSettings.Postgresql) configuration.store(), clock)) {
                 database.sql("insert into run values ('forged', 1, 'lab', 'console:ops', '', '')");
-                Access none = _ -> {
+                ClusterConnector none = _ -> {
                     throw new IllegalStateException("no turn is to begin");
                 };
                 var leadership = ServeParts.loop(configuration, none, clock, () -> {});
@@ -72,9 +72,9 @@ final class LeadershipLoopTest {
         }
     }
 
-    private static Access.Ports simulated(ClusterSettings settings) {
+    private static ClusterConnector.OpenPorts simulated(ClusterSettings settings) {
         var cluster = new SimulatedCluster(settings.inventory().name(), 3, new SystemClock());
-        return new Access.Ports(cluster, cluster, List.of());
+        return new ClusterConnector.OpenPorts(cluster, cluster, List.of());
     }
 
     private Configuration configuration(PostgresServer database) {

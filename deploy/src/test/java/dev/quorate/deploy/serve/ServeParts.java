@@ -4,7 +4,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.store.OpenStore;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.journal.SqliteJournal;
 
@@ -21,11 +21,12 @@ final class ServeParts {
         return OpenStore.forSingleBot(store, SqliteJournal.open(store.file()));
     }
 
-    static Bot bot(Configuration configuration, OpenStore store, Access access, Clock clock) {
-        return new Bot(configuration, store, access, clock, web(), new ReloadTracker(clock));
+    static Bot bot(Configuration configuration, OpenStore store, ClusterConnector clusterConnector, Clock clock) {
+        return new Bot(configuration, store, clusterConnector, clock, web(), new ReloadTracker(clock));
     }
 
-    static LeadershipLoop loop(Configuration configuration, Access access, Clock clock, Runnable ready) {
-        return new LeadershipLoop(configuration, access, clock, web(), new ReloadTracker(clock), ready);
+    static LeadershipLoop loop(
+            Configuration configuration, ClusterConnector clusterConnector, Clock clock, Runnable ready) {
+        return new LeadershipLoop(configuration, clusterConnector, clock, web(), new ReloadTracker(clock), ready);
     }
 }

@@ -9,7 +9,7 @@ import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.postgres.PostgresServer;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,11 +42,11 @@ final class ServedBot implements AutoCloseable {
 
     /// Creates a bot with the specific secrets in `folder`.
     ServedBot(ConfigurationFolder folder, PostgresServer database, Choices choices, EtcdPort etcd, HostPort hosts) {
-        this(folder, database.url(), choices, _ -> new Access.Ports(etcd, hosts, List.of()));
+        this(folder, database.url(), choices, _ -> new ClusterConnector.OpenPorts(etcd, hosts, List.of()));
     }
 
-    /// Creates a bot that gets its cluster from `access` when it begins to lead.
-    ServedBot(ConfigurationFolder folder, String store, Choices choices, Access access) {
+    /// Creates a bot that gets its cluster from `clusterConnector` when it begins to lead.
+    ServedBot(ConfigurationFolder folder, String store, Choices choices, ClusterConnector clusterConnector) {
         this.folder = folder;
         folder.write("""
             store: %s
@@ -66,7 +66,7 @@ final class ServedBot implements AutoCloseable {
             %s\
             """.formatted(store, choices.lease(), choices.rooms(), choices.chats()));
         var configuration = ConfigurationFile.read(folder.file());
-        served = ServeParts.loop(configuration, access, new SystemClock(), leadership::incrementAndGet);
+        served = ServeParts.loop(configuration, clusterConnector, new SystemClock(), leadership::incrementAndGet);
         serving = Thread.ofPlatform().name("served bot").start(this::serve);
     }
 

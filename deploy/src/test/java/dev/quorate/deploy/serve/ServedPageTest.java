@@ -10,7 +10,7 @@ import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.page.Visitor;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -94,7 +94,7 @@ final class ServedPageTest {
         var ready = new AtomicBoolean();
         var loop = new LeadershipLoop(
                 ConfigurationFile.read(file),
-                _ -> new Access.Ports(cluster, cluster, List.of()),
+                _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()),
                 clock,
                 web,
                 new ReloadTracker(clock),

@@ -3,7 +3,7 @@ package dev.quorate.deploy.serve;
 import dev.quorate.core.network.JavaProxyDefaults;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,12 +15,12 @@ public final class SimulatedBot {
     public static void main(String[] arguments) throws Exception {
         JavaProxyDefaults.correct();
         var clock = new SystemClock();
-        Access access = settings -> {
+        ClusterConnector clusterConnector = settings -> {
             var cluster = new SimulatedCluster(settings.inventory().name(), 3, clock);
             cluster.wipe(2);
-            return new Access.Ports(cluster, cluster, List.of());
+            return new ClusterConnector.OpenPorts(cluster, cluster, List.of());
         };
-        ServeParts.loop(ConfigurationFile.read(Path.of(arguments[0])), access, clock, () -> {})
+        ServeParts.loop(ConfigurationFile.read(Path.of(arguments[0])), clusterConnector, clock, () -> {})
                 .run();
     }
 }

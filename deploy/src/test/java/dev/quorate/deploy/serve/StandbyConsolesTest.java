@@ -17,7 +17,7 @@ import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.serve.ServedBot.Said;
 import dev.quorate.deploy.store.LeaderElection;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.journal.LeaseTiming;
 import dev.quorate.journal.MonotonicClock;
@@ -71,8 +71,8 @@ final class StandbyConsolesTest {
     @Test
     void a_run_that_is_asked_for_at_one_and_approved_at_another_ends_at_both_and_votes_count_once() {
         led();
-        var bea = standingBy("bea", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
-        var cid = standingBy("cid", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
+        var bea = standingBy("bea", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
+        var cid = standingBy("cid", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
         var alice = bea.says("alice", ASK, "--json");
         var plan = plan(alice);
         assertThat(ends(bea.says("alice", "approve " + plan), 1)).contains("approve their own plan");
@@ -91,8 +91,8 @@ final class StandbyConsolesTest {
     @Test
     void a_vote_that_is_typed_at_two_of_them_at_once_counts_once() {
         led();
-        var bea = standingBy("bea", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
-        var cid = standingBy("cid", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
+        var bea = standingBy("bea", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
+        var cid = standingBy("cid", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
         var alice = bea.says("alice", ASK, "--json");
         var plan = plan(alice);
         var votes = List.of(cid.says("bob", "approve " + plan), bea.says("bob", "approve " + plan));
@@ -107,7 +107,7 @@ final class StandbyConsolesTest {
     @Test
     void questions_are_answered_there_as_the_leader_answers_them() {
         var ada = led();
-        var bea = standingBy("bea", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
+        var bea = standingBy("bea", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
         assertThat(ends(bea.says("bob", "health"), 1)).contains("10.0.1.2");
         for (var bot : List.of(ada, bea)) {
             assertThat(ends(bot.says("bob", "whoami"), 0)).contains("unix:bob", "is bob, of etcd-oncall");
@@ -121,7 +121,7 @@ final class StandbyConsolesTest {
         var ghost = open(Standby.at(
                 database.address(), PostgresServer.PASSWORD, Optional.empty(), "ghost", ENDLESS, new Wall()));
         var term = ghost.lead().orElseThrow();
-        var bea = standingBy("bea", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
+        var bea = standingBy("bea", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
         var early = bea.says("alice", ASK);
         Await.until("what is kept for it", () -> !record.inbox().unclaimed().isEmpty());
         letTheLeaseRunOut();
@@ -181,10 +181,10 @@ final class StandbyConsolesTest {
         return KeptCluster.ofThree(world, "lab", new SystemClock());
     }
 
-    private static Access.Ports ports(Path world) {
+    private static ClusterConnector.OpenPorts ports(Path world) {
         try {
             var known = kept(world).ports();
-            return new Access.Ports(known, known, List.of());
+            return new ClusterConnector.OpenPorts(known, known, List.of());
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -197,9 +197,9 @@ final class StandbyConsolesTest {
         return bot;
     }
 
-    private ServedBot standingBy(String name, String lease, Access access) {
+    private ServedBot standingBy(String name, String lease, ClusterConnector clusterConnector) {
         var own = ServedBot.folder(folder.resolve(name));
-        var bot = open(new ServedBot(own, database.url(), new Choices(lease, "\"console:ops\"", ""), access));
+        var bot = open(new ServedBot(own, database.url(), new Choices(lease, "\"console:ops\"", ""), clusterConnector));
         Await.until("a bot that stands by", bot::hasConsole);
         record = record == null ? open(database.reading()) : record;
         return bot;

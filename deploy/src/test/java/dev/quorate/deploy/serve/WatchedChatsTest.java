@@ -15,7 +15,7 @@ import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.mattermost.FakeMattermost;
 import dev.quorate.deploy.postgres.PostgresServer;
-import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -262,7 +262,7 @@ final class WatchedChatsTest {
     private final class Serving implements AutoCloseable {
         private final LeadershipLoop loop = ServeParts.loop(
                 ConfigurationFile.read(folder.file()),
-                _ -> new Access.Ports(cluster, cluster, List.of()),
+                _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()),
                 clock,
                 () -> {});
         private final Thread thread = Thread.ofPlatform().name("served bot").start(this::serve);

@@ -44,7 +44,7 @@ final class NothingSecretTest {
         var files = ConfigurationFolder.in(folder);
         files.write(ConfigurationFolder.WHOLE);
         var read = ConfigurationFile.read(files.file());
-        var redaction = Wiring.of(read, new SystemClock()).redaction();
+        var redaction = ClusterWiring.of(read, new SystemClock()).redaction();
         for (var name : List.of("bot.key", "etcd-password", "id_ed25519", "slack-bot", "slack-app", "discord-token")) {
             assertThat(redaction.redactLine("it is <secret of " + name + ">")).matches("it is <\\[redacted:own:....]>");
         }
@@ -54,7 +54,7 @@ final class NothingSecretTest {
     void what_etcd_says_is_hidden_before_anybody_sees_it() {
         var redaction = new Redactor();
         redaction.addSecrets(List.of("hunter2"));
-        var etcd = new RedactedEtcd(new Talkative("it knows hunter2 and http://root:pw@10.0.1.1:2379"), redaction);
+        var etcd = new RedactingEtcd(new Talkative("it knows hunter2 and http://root:pw@10.0.1.1:2379"), redaction);
         var deadline = Duration.ofSeconds(1);
         var call = new EtcdCall.Save("a.db");
         assertThat(List.of(
@@ -71,7 +71,7 @@ final class NothingSecretTest {
         context.putObject(Redactor.class.getName(), redaction);
         var configurator = new JoranConfigurator();
         configurator.setContext(context);
-        configurator.doConfigure(HiddenInLog.class.getResource("/logback.xml"));
+        configurator.doConfigure(LogRedactor.class.getResource("/logback.xml"));
         var logger = context.getLogger("dev.quorate.x");
         var event = new LoggingEvent(
                 "x",

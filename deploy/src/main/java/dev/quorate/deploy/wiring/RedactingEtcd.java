@@ -19,24 +19,24 @@ import java.util.Set;
 
 /// Redacts etcd's own messages, because they go on cards and into the record, and an error may quote the request.
 /// Member names, IDs and URLs stay unchanged, because plans are built from them.
-public record RedactedEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPort {
+public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPort {
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
-        return hidden(etcd.observe(endpoint, deadline));
+        return redact(etcd.observe(endpoint, deadline));
     }
 
-    private EndpointView hidden(EndpointView view) {
+    private EndpointView redact(EndpointView view) {
         return switch (view) {
             case EndpointView.Silent(var url, var evidence, var kind, var why) ->
                 new EndpointView.Silent(url, evidence, kind, redaction.redactLine(why));
             case EndpointView.Answered(var url, var evidence, var status, var reading) ->
-                new EndpointView.Answered(url, evidence, status, hidden(reading));
+                new EndpointView.Answered(url, evidence, status, redact(reading));
         };
     }
 
     @Override
     public EndpointView poll(Url endpoint, Duration deadline) {
-        return hidden(etcd.poll(endpoint, deadline));
+        return redact(etcd.poll(endpoint, deadline));
     }
 
     @Override
@@ -79,15 +79,15 @@ public record RedactedEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPor
 
     @Override
     public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
-        return hidden(etcd.call(call, via, deadline));
+        return redact(etcd.call(call, via, deadline));
     }
 
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
-        return hidden(etcd.save(call, via, still, transfer));
+        return redact(etcd.save(call, via, still, transfer));
     }
 
-    private CallOutcome hidden(CallOutcome outcome) {
+    private CallOutcome redact(CallOutcome outcome) {
         return switch (outcome) {
             // Its notes are our own text and need no redaction.
             case CallOutcome.Done done -> done;
@@ -107,7 +107,7 @@ public record RedactedEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPor
         return etcd.snapshots();
     }
 
-    private EndpointView.Reading hidden(EndpointView.Reading reading) {
+    private EndpointView.Reading redact(EndpointView.Reading reading) {
         return switch (reading) {
             case EndpointView.Current current -> current;
             case EndpointView.NotCurrent(var why, var members) ->

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /// average a sleeping thread still wakes in time, and only the kernel's count of the waits shows the shortage.
 ///
 /// All times are of the monotonic clock. Not thread-safe.
-final class LostTime {
+final class CpuStarvation {
     /// Most answers come sooner, and then nothing is measured.
     private static final Duration FIRST_TICK = Duration.ofMillis(50);
 
@@ -35,7 +35,7 @@ final class LostTime {
     private boolean hasTicked;
 
     /// `queued` returns how long threads have waited for a CPU since it was last called.
-    LostTime(Supplier<Duration> queued) {
+    CpuStarvation(Supplier<Duration> queued) {
         this.queued = queued;
     }
 
@@ -52,7 +52,7 @@ final class LostTime {
         if (now.compareTo(due) < 0) {
             return due;
         }
-        overslept = overslept.plus(overdue(now));
+        overslept = overslept.plus(tickDelay(now));
         due = now.plus(TICK);
         var window = now.minus(windowBegun);
         if (!hasTicked) {
@@ -72,16 +72,16 @@ final class LostTime {
     }
 
     /// Only the difference between two values since the same `start` has a meaning.
-    Duration total(Duration now) {
-        return total.plus(overslept).plus(overdue(now));
+    Duration totalLost(Duration now) {
+        return total.plus(overslept).plus(tickDelay(now));
     }
 
     /// Leaves out the small delays that every machine has.
-    Duration lately(Duration now) {
+    Duration recentlyLost(Duration now) {
         return starved.tailMap(now.minus(LATELY)).values().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
-    private Duration overdue(Duration now) {
+    private Duration tickDelay(Duration now) {
         return now.compareTo(due) > 0 ? now.minus(due) : Duration.ZERO;
     }
 }

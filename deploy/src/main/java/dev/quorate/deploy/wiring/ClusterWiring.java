@@ -26,16 +26,17 @@ import org.slf4j.LoggerFactory;
 
 /// Creates the connections to a cluster from its configuration, without opening them. `folder` is the bot's own, where
 /// snapshots are saved. All output from etcd and hosts passes through `redaction`.
-public record Wiring(Path folder, Clock clock, Redactor redaction, EventLoops loops, SharedSsh shared)
-        implements Access {
-    private static final Logger LOG = LoggerFactory.getLogger(Wiring.class);
+public record ClusterWiring(Path folder, Clock clock, Redactor redaction, EventLoops loops, SharedSsh shared)
+        implements ClusterConnector {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterWiring.class);
 
     /// Wires the bot with a redaction that knows our own secrets, also in our log.
-    public static Wiring of(Configuration configuration, Clock clock) {
+    public static ClusterWiring of(Configuration configuration, Clock clock) {
         var redaction = new Redactor();
-        redaction.addSecrets(OwnSecrets.of(configuration));
-        HiddenInLog.by(redaction);
-        return new Wiring(configuration.store().folder(), clock, redaction, new EventLoops(), new SharedSsh(clock));
+        redaction.addSecrets(BotSecrets.readAll(configuration));
+        LogRedactor.install(redaction);
+        return new ClusterWiring(
+                configuration.store().folder(), clock, redaction, new EventLoops(), new SharedSsh(clock));
     }
 
     @Override
@@ -44,35 +45,37 @@ public record Wiring(Path folder, Clock clock, Redactor redaction, EventLoops lo
     }
 
     @Override
-    public Access.Ports into(ClusterSettings cluster) {
-        var etcd = etcd(cluster);
-        var redacted = new RedactedEtcd(new StallAwareEtcdPort(etcd, clock), redaction);
+    public ClusterConnector.OpenPorts connect(ClusterSettings cluster) {
+        var etcd = createEtcdClient(cluster);
+        var redacted = new RedactingEtcd(new StallAwareEtcdPort(etcd, clock), redaction);
         return cluster.ssh()
-                .map(ssh -> hosts(cluster, ssh))
-                .map(hosts -> new Access.Ports(redacted, new StallAwareHostPort(hosts, clock), List.of(etcd, hosts)))
-                .orElseGet(() -> new Access.Ports(redacted, new NoHosts(clock), List.of(etcd)));
+                .map(ssh -> createSshHosts(cluster, ssh))
+                .map(hosts -> new ClusterConnector.OpenPorts(
+                        redacted, new StallAwareHostPort(hosts, clock), List.of(etcd, hosts)))
+                .orElseGet(() -> new ClusterConnector.OpenPorts(redacted, new HostsWithoutSsh(clock), List.of(etcd)));
     }
 
-    EtcdByGeneration etcd(ClusterSettings cluster) {
+    EtcdByGeneration createEtcdClient(ClusterSettings cluster) {
         var access = new EtcdAccess(
-                cluster.tls().map(Wiring::tls),
-                cluster.auth().map(this::login),
+                cluster.tls().map(ClusterWiring::toTls),
+                cluster.auth().map(this::toLogin),
                 SnapshotWiring.snapshotFolder(folder, cluster),
                 loops,
-                tunnel(cluster));
+                createTunnel(cluster));
         return new EtcdByGeneration(access, clock);
     }
 
-    SshHosts hosts(ClusterSettings cluster, Ssh ssh) {
-        return new SshHosts(SshLogins.of(cluster, ssh), clock, redaction, shared);
+    SshHosts createSshHosts(ClusterSettings cluster, Ssh ssh) {
+        return new SshHosts(SshSettingsFactory.of(cluster, ssh), clock, redaction, shared);
     }
 
-    private Optional<SshTunnelPort> tunnel(ClusterSettings cluster) {
+    private Optional<SshTunnelPort> createTunnel(ClusterSettings cluster) {
         return cluster.ssh()
-                .flatMap(ssh -> ssh.tunnel().map(end -> new SshTunnel(SshLogins.of(cluster, ssh), end, shared)));
+                .flatMap(ssh ->
+                        ssh.tunnel().map(end -> new SshTunnel(SshSettingsFactory.of(cluster, ssh), end, shared)));
     }
 
-    private static EtcdAccess.Tls tls(Tls tls) {
+    private static EtcdAccess.Tls toTls(Tls tls) {
         return new EtcdAccess.Tls(
                 tls.ca(),
                 tls.client()
@@ -81,13 +84,13 @@ public record Wiring(Path folder, Clock clock, Redactor redaction, EventLoops lo
                                 clientCertificate.key().path())));
     }
 
-    private EtcdAccess.Login login(EtcdLogin login) {
-        return new EtcdAccess.Login(login.username(), () -> secret(login.password()));
+    private EtcdAccess.Login toLogin(EtcdLogin login) {
+        return new EtcdAccess.Login(login.username(), () -> readSecret(login.password()));
     }
 
     /// Reads the secret at each use and adds it to the redaction, because it may have changed. A missing file yields
     /// an empty password, which etcd denies; the log has the reason.
-    private String secret(SecretFile file) {
+    private String readSecret(SecretFile file) {
         try {
             var secret = file.read();
             redaction.addSecrets(List.of(secret));

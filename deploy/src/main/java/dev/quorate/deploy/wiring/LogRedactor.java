@@ -8,13 +8,13 @@ import org.slf4j.LoggerFactory;
 
 /// Implements `%hidden(...)` in our log pattern, which redacts secrets in our messages, those of libraries and
 /// exceptions. Hashes are kept, because a checkpoint in the log serves as a witness.
-public final class HiddenInLog extends CompositeConverter<ILoggingEvent> {
+public final class LogRedactor extends CompositeConverter<ILoggingEvent> {
     private static final String KEY = Redactor.class.getName();
 
     private final Redactor stranger = new Redactor();
 
     /// Makes the log of this process hide what this redaction hides, our own secrets included.
-    static void by(Redactor redaction) {
+    static void install(Redactor redaction) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.putObject(KEY, redaction);
         }

@@ -7,33 +7,34 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/// Ticks for [LostTime] while anybody waits for an answer. An idle bot measures nothing.
-final class LostTimeMeter {
+/// Ticks for [CpuStarvation] while anybody waits for an answer. An idle bot measures nothing.
+final class CpuStarvationMeter {
     private final Supplier<Duration> elapsed;
-    private final LostTime lost = new LostTime(new ThreadTimes(Path.of("/proc/self/task"))::excessWait);
+    private final CpuStarvation lost =
+            new CpuStarvation(new ThreadSchedulerStats(Path.of("/proc/self/task"))::readExcessWait);
 
     private int waits;
     private boolean isTicking;
 
-    LostTimeMeter(Supplier<Duration> elapsed) {
+    CpuStarvationMeter(Supplier<Duration> elapsed) {
         this.elapsed = elapsed;
     }
 
-    <T> Clock.Measured<T> timed(Supplier<T> wait) {
-        var before = begin();
+    <T> Clock.Measured<T> measure(Supplier<T> wait) {
+        var before = beginWait();
         try {
             var result = wait.get();
-            return new Clock.Measured<>(result, total().minus(before));
+            return new Clock.Measured<>(result, totalLost().minus(before));
         } finally {
-            end();
+            endWait();
         }
     }
 
-    synchronized Duration lately() {
-        return lost.lately(elapsed.get());
+    synchronized Duration recentlyLost() {
+        return lost.recentlyLost(elapsed.get());
     }
 
-    private synchronized Duration begin() {
+    private synchronized Duration beginWait() {
         if (!isTicking) {
             // A virtual thread would also be late whenever the others have work.
             Thread.ofPlatform().name("lost-time").daemon().start(this::keepTicking);
@@ -42,14 +43,14 @@ final class LostTimeMeter {
         if (waits++ == 0) {
             lost.start(elapsed.get());
         }
-        return total();
+        return totalLost();
     }
 
-    private synchronized Duration total() {
-        return lost.total(elapsed.get());
+    private synchronized Duration totalLost() {
+        return lost.totalLost(elapsed.get());
     }
 
-    private synchronized void end() {
+    private synchronized void endWait() {
         waits--;
     }
 

@@ -7,8 +7,8 @@ import dev.quorate.deploy.config.ClusterSettings;
 import java.util.List;
 
 /// Provides the connections to the configured clusters.
-public interface Access {
-    Ports into(ClusterSettings cluster);
+public interface ClusterConnector {
+    OpenPorts connect(ClusterSettings cluster);
 
     default void closeIdle() {}
 
@@ -18,8 +18,8 @@ public interface Access {
     }
 
     /// - `open`: the resources to close when the bot closes
-    record Ports(EtcdPort etcd, HostPort hosts, List<AutoCloseable> open) {
-        public Ports {
+    record OpenPorts(EtcdPort etcd, HostPort hosts, List<AutoCloseable> open) {
+        public OpenPorts {
             open = List.copyOf(open);
         }
     }

@@ -11,21 +11,21 @@ import java.util.Optional;
 
 /// Reads from Linux how long the threads of a process were ready to run and had no CPU, whether for other work or for
 /// a cgroup's quota.
-final class ThreadTimes {
+final class ThreadSchedulerStats {
     private final Path tasks;
     private Map<Path, Long> last = Map.of();
 
     /// `tasks` is a folder like /proc/self/task.
-    ThreadTimes(Path tasks) {
+    ThreadSchedulerStats(Path tasks) {
         this.tasks = tasks;
     }
 
     /// Returns by how much their waiting has exceeded their running since the last call. Busy threads keep each other
     /// waiting for about as long as they run, which is no shortage. Zero if the kernel does not tell.
-    Duration excessWait() {
+    Duration readExcessWait() {
         var now = new HashMap<Path, Long>();
         try (var threads = Files.newDirectoryStream(tasks)) {
-            threads.forEach(thread -> excess(thread).ifPresent(nanos -> now.put(thread, nanos)));
+            threads.forEach(thread -> readExcessNanos(thread).ifPresent(nanos -> now.put(thread, nanos)));
         } catch (IOException | DirectoryIteratorException _) {
             return Duration.ZERO;
         }
@@ -37,7 +37,7 @@ final class ThreadTimes {
     }
 
     /// The file begins with the nanoseconds on a CPU and those in the run queue. Empty if the thread has just ended.
-    private static Optional<Long> excess(Path thread) {
+    private static Optional<Long> readExcessNanos(Path thread) {
         try {
             var fields = Files.readString(thread.resolve("schedstat")).split(" ", -1);
             return fields.length < 3

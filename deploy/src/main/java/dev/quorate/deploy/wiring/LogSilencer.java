@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /// Keeps a package's routine lines out of the log until it is closed, for a command that prints the same itself.
-public final class QuietLog implements AutoCloseable {
+public final class LogSilencer implements AutoCloseable {
 
     private final Optional<Logger> logger;
 
-    public QuietLog(Package of) {
+    public LogSilencer(Package of) {
         logger = LoggerFactory.getLogger(of.getName()) instanceof Logger own && !own.isDebugEnabled()
                 ? Optional.of(own)
                 : Optional.empty();

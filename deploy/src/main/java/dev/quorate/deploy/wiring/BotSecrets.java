@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// All of the bot's own credentials. They must never leave the bot, whichever text they appear in.
-final class OwnSecrets {
-    private OwnSecrets() {}
+final class BotSecrets {
+    private BotSecrets() {}
 
     /// Returns the files' current contents. Skips an unreadable file; the code that needs it reports the error.
-    static List<String> of(Configuration configuration) {
+    static List<String> readAll(Configuration configuration) {
         return Stream.concat(
-                        files(configuration).stream().flatMap(OwnSecrets::read),
+                        secretFiles(configuration).stream().flatMap(BotSecrets::read),
                         new AwsEnvironment(System.getenv()).secrets().stream())
                 .toList();
     }
 
-    private static List<SecretFile> files(Configuration configuration) {
+    private static List<SecretFile> secretFiles(Configuration configuration) {
         var files = new ArrayList<SecretFile>();
         if (configuration.store() instanceof StoreSettings.Postgresql postgresql) {
             files.add(postgresql.password());
@@ -31,11 +31,11 @@ final class OwnSecrets {
         configuration.http().ifPresent(http -> files.addAll(http.tokens().files()));
         files.addAll(configuration.paging().secrets());
         configuration.chats().services().forEach(service -> files.addAll(service.secrets()));
-        configuration.clusters().forEach(cluster -> files.addAll(of(cluster)));
+        configuration.clusters().forEach(cluster -> files.addAll(secretFiles(cluster)));
         return files;
     }
 
-    private static List<SecretFile> of(ClusterSettings cluster) {
+    private static List<SecretFile> secretFiles(ClusterSettings cluster) {
         var files = new ArrayList<SecretFile>();
         cluster.snapshots().ifPresent(snapshots -> files.addAll(snapshots.secrets()));
         cluster.auth().ifPresent(login -> files.add(login.password()));

@@ -11,23 +11,23 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class LostTimeTest {
+final class CpuStarvationTest {
     @TempDir
     Path tasks;
 
     private Duration queued = Duration.ZERO;
     private Duration now = Duration.ZERO;
-    private final LostTime lost = new LostTime(() -> queued);
+    private final CpuStarvation lost = new CpuStarvation(() -> queued);
 
     /// Waits for about two seconds, with each tick late by so much. Returns what that has lost.
     private Duration waits(Duration late) {
         lost.start(now);
-        var before = lost.total(now);
+        var before = lost.totalLost(now);
         var end = now.plusSeconds(2);
         for (var due = lost.tick(now); due.compareTo(end) < 0; due = lost.tick(now)) {
             now = due.plus(late);
         }
-        return lost.total(now).minus(before);
+        return lost.totalLost(now).minus(before);
     }
 
     @Test
@@ -35,7 +35,7 @@ final class LostTimeTest {
         queued = ofMillis(20);
 
         assertThat(waits(ofMillis(1))).isLessThan(ofMillis(200));
-        assertThat(lost.lately(now)).isZero();
+        assertThat(lost.recentlyLost(now)).isZero();
     }
 
     @Test
@@ -54,7 +54,7 @@ final class LostTimeTest {
     void a_pause_counts_before_its_tick_has_come() {
         lost.start(now);
 
-        assertThat(lost.total(ofSeconds(3))).isEqualTo(ofMillis(2950));
+        assertThat(lost.totalLost(ofSeconds(3))).isEqualTo(ofMillis(2950));
     }
 
     @Test
@@ -63,27 +63,28 @@ final class LostTimeTest {
         now = now.plusSeconds(30);
 
         assertThat(waits(Duration.ZERO)).isZero();
-        assertThat(lost.lately(now)).isBetween(ofMillis(1500), ofMillis(1850));
-        assertThat(lost.lately(now.plusSeconds(30))).isZero();
+        assertThat(lost.recentlyLost(now)).isBetween(ofMillis(1500), ofMillis(1850));
+        assertThat(lost.recentlyLost(now.plusSeconds(30))).isZero();
     }
 
     @Test
     void only_the_waiting_of_threads_beyond_their_running_is_a_shortage() throws IOException {
-        var threads = new ThreadTimes(tasks);
+        var threads = new ThreadSchedulerStats(tasks);
         thread(1, "500 400 7\n");
         thread(2, "100 150 3\n");
-        assertThat(threads.excessWait()).isZero();
+        assertThat(threads.readExcessWait()).isZero();
 
         thread(1, "510 700 8\n");
         thread(3, "5 25 1\n");
         Files.delete(tasks.resolve("2/schedstat"));
         thread(4, "no numbers here\n");
-        assertThat(threads.excessWait()).isEqualTo(Duration.ofNanos(290 + 20));
+        assertThat(threads.readExcessWait()).isEqualTo(Duration.ofNanos(290 + 20));
     }
 
     @Test
     void a_system_without_these_files_shows_no_shortage() {
-        assertThat(new ThreadTimes(tasks.resolve("none")).excessWait()).isZero();
+        assertThat(new ThreadSchedulerStats(tasks.resolve("none")).readExcessWait())
+                .isZero();
     }
 
     private void thread(int id, String schedstat) throws IOException {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The hosts of a cluster whose configuration has no `ssh`. Never opens a connection.
-public record NoHosts(Clock clock) implements HostPort {
+public record HostsWithoutSsh(Clock clock) implements HostPort {
     private static final String WHY = "this cluster has no `ssh` in my configuration";
 
     @Override
