@@ -3,7 +3,7 @@ package dev.quorate.deploy.ansible;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.quorate.deploy.yaml.ForeignYaml;
+import dev.quorate.deploy.yaml.ThirdPartyYamlReader;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -73,7 +73,7 @@ final class HostVariables {
         }
 
         String resolveText(JsonNode node, String name) throws InventoryException {
-            if (node.has(ForeignYaml.VAULT)) {
+            if (node.has(ThirdPartyYamlReader.VAULT)) {
                 throw cannotResolve(name + " is encrypted");
             }
             var value = node.has("__ansible_unsafe") ? node.path("__ansible_unsafe") : node;

@@ -3,8 +3,8 @@ package dev.quorate.deploy.ansible;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.deploy.yaml.ForeignYaml;
-import dev.quorate.deploy.yaml.SavedText;
+import dev.quorate.deploy.yaml.PasteDamage;
+import dev.quorate.deploy.yaml.ThirdPartyYamlReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ final class InventoryFiles {
         if (text.startsWith(ENCRYPTED) || fileName(file).endsWith(".toml")) {
             throw needsAnsibleError(file, text.startsWith(ENCRYPTED) ? "is encrypted" : "is TOML");
         }
-        var pasted = SavedText.pasted(text);
+        var pasted = PasteDamage.findPasteFlaw(text);
         if (pasted.isPresent()) {
             throw errorForFlaw(file, pasted.get());
         }
@@ -172,7 +172,7 @@ final class InventoryFiles {
             }
             var bytes = Files.readAllBytes(file);
             var wide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe;
-            return SavedText.withoutByteOrderMark(
+            return PasteDamage.withoutByteOrderMark(
                     new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
         } catch (IOException _) {
             throw new InventoryException(file + " cannot be read. Check its owner and mode, or use sudo.");
@@ -189,9 +189,9 @@ final class InventoryFiles {
             }
         }
         try {
-            return ForeignYaml.read(text, ForeignYaml.Twice.LAST_WINS);
-        } catch (ForeignYaml.Malformed e) {
-            throw SavedText.tab(text)
+            return ThirdPartyYamlReader.read(text, ThirdPartyYamlReader.DuplicateKeys.LAST_WINS);
+        } catch (ThirdPartyYamlReader.MalformedException e) {
+            throw PasteDamage.findIndentingTab(text)
                     .map(tab -> errorForFlaw(file, tab))
                     .orElseGet(() -> new InventoryException(
                             file + (e.line().isPresent() ? ":" + e.line().getAsInt() : "")
@@ -199,7 +199,7 @@ final class InventoryFiles {
         }
     }
 
-    private static InventoryException errorForFlaw(Path file, SavedText.Flaw flaw) {
+    private static InventoryException errorForFlaw(Path file, PasteDamage.Flaw flaw) {
         return new InventoryException(file + ":" + flaw.line() + ": " + flaw.what() + "; " + flaw.instead());
     }
 

@@ -8,7 +8,7 @@ import dev.quorate.chat.discord.inbound.DiscordGateway;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
-import dev.quorate.deploy.yaml.CaFile;
+import dev.quorate.deploy.yaml.CaFileSetting;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
@@ -38,20 +38,20 @@ record DiscordService(
     }
 
     private static ChatService read(YamlField field) {
-        var section = field.section(List.of("token-file", "guilds", "api-url", "gateway-url", CaFile.KEY));
+        var section = field.asSection(List.of("token-file", "guilds", "api-url", "gateway-url", CaFileSetting.KEY));
         var example = "[\"290926798626357999\"]";
-        var guilds = section.need("guilds", example);
-        guilds.texts(example).stream()
+        var guilds = section.require("guilds", example);
+        guilds.asTexts(example).stream()
                 .filter(id -> !ID.matcher(id).matches())
                 .findFirst()
                 .ifPresent(id -> {
-                    throw guilds.wrong(id + " is not the id of a guild; write " + example);
+                    throw guilds.error(id + " is not the id of a guild; write " + example);
                 });
         return new DiscordService(
-                section.secret("token-file", "discord-token"),
-                Set.copyOf(guilds.texts(example)),
-                section.base("api-url").orElse(OWN),
-                section.find("gateway-url").map(url -> url.url("wss", "ws")),
+                section.requireSecretFile("token-file", "discord-token"),
+                Set.copyOf(guilds.asTexts(example)),
+                section.findBaseUrl("api-url").orElse(OWN),
+                section.find("gateway-url").map(url -> url.asUrl("wss", "ws")),
                 OutboundNetwork.read(section));
     }
 
@@ -73,7 +73,7 @@ record DiscordService(
     @Override
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
         var discord = new DiscordChat(
-                new DiscordSettings(apiUrl, gatewayUrl, token.as(DiscordToken::new), guilds, way.createNetwork()),
+                new DiscordSettings(apiUrl, gatewayUrl, token.readAs(DiscordToken::new), guilds, way.createNetwork()),
                 new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 dependencies.forChat(name()));
         return new Connection("Discord", discord, discord::start, discord::close);
@@ -85,6 +85,7 @@ record DiscordService(
                 gatewayUrl.or(() -> Optional.of(DiscordGateway.Address.OWN).filter(_ -> apiUrl.equals(OWN)));
         return way.checkConnectivity(
                 Stream.concat(Stream.of(apiUrl), gateway.stream()).toList(),
-                network -> DiscordSetupCheck.run(apiUrl, network, token.as(DiscordToken::new), guilds, rooms, clock));
+                network ->
+                        DiscordSetupCheck.run(apiUrl, network, token.readAs(DiscordToken::new), guilds, rooms, clock));
     }
 }

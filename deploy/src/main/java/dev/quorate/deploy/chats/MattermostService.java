@@ -8,7 +8,7 @@ import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
-import dev.quorate.deploy.yaml.CaFile;
+import dev.quorate.deploy.yaml.CaFileSetting;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
@@ -28,12 +28,12 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
             MattermostService::read);
 
     private static ChatService read(YamlField field) {
-        var section = field.section(List.of("url", "token-file", "socket-url", CaFile.KEY));
-        section.need("url", "https://chat.example.com");
+        var section = field.asSection(List.of("url", "token-file", "socket-url", CaFileSetting.KEY));
+        section.require("url", "https://chat.example.com");
         return new MattermostService(
-                section.base("url").orElseThrow(),
-                section.find("socket-url").map(url -> url.url("wss", "ws")),
-                section.secret("token-file", "mattermost-token"),
+                section.findBaseUrl("url").orElseThrow(),
+                section.find("socket-url").map(url -> url.asUrl("wss", "ws")),
+                section.requireSecretFile("token-file", "mattermost-token"),
                 OutboundNetwork.read(section));
     }
 
@@ -76,6 +76,6 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
     }
 
     private MattermostSettings readSettings(Network network) throws IOException {
-        return token.as(secret -> new MattermostSettings(url, socketUrl, secret, network));
+        return token.readAs(secret -> new MattermostSettings(url, socketUrl, secret, network));
     }
 }

@@ -4,8 +4,8 @@ import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
-import dev.quorate.deploy.yaml.CaFile;
-import dev.quorate.deploy.yaml.Section;
+import dev.quorate.deploy.yaml.CaFileSetting;
+import dev.quorate.deploy.yaml.YamlSection;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -22,8 +22,8 @@ record OutboundNetwork(Optional<Path> caFile) {
         List<SetupCheckResult> run(Network network) throws IOException;
     }
 
-    static OutboundNetwork read(Section chat) {
-        return new OutboundNetwork(CaFile.in(chat));
+    static OutboundNetwork read(YamlSection chat) {
+        return new OutboundNetwork(CaFileSetting.read(chat));
     }
 
     Network createNetwork() throws ConnectionBlocked {

@@ -8,10 +8,10 @@ import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
-import dev.quorate.deploy.yaml.CaFile;
+import dev.quorate.deploy.yaml.CaFileSetting;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -45,41 +45,47 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
     }
 
     private static ChatService read(YamlField field) {
-        var section = field.section(List.of(
-                "mode", "bot-token-file", "app-token-file", "listen", "signing-secret-file", "api-url", CaFile.KEY));
-        var mode = section.need("mode", "socket");
-        var read = switch (mode.text("socket or http")) {
+        var section = field.asSection(List.of(
+                "mode",
+                "bot-token-file",
+                "app-token-file",
+                "listen",
+                "signing-secret-file",
+                "api-url",
+                CaFileSetting.KEY));
+        var mode = section.require("mode", "socket");
+        var read = switch (mode.asText("socket or http")) {
             case "socket" -> readSocketMode(section);
             case "http" -> readHttpMode(section);
-            default -> throw mode.wrong("unknown value; write socket or http");
+            default -> throw mode.error("unknown value; write socket or http");
         };
         return new SlackService(
                 read,
-                section.secret("bot-token-file", "slack-bot"),
-                section.base("api-url").orElse(OWN),
+                section.requireSecretFile("bot-token-file", "slack-bot"),
+                section.findBaseUrl("api-url").orElse(OWN),
                 OutboundNetwork.read(section));
     }
 
-    private static Mode readSocketMode(Section section) {
+    private static Mode readSocketMode(YamlSection section) {
         rejectKey(section, "listen", "http");
         rejectKey(section, "signing-secret-file", "http");
-        return new SocketMode(section.secret("app-token-file", "slack-app"));
+        return new SocketMode(section.requireSecretFile("app-token-file", "slack-app"));
     }
 
-    private static Mode readHttpMode(Section section) {
+    private static Mode readHttpMode(YamlSection section) {
         rejectKey(section, "app-token-file", "socket");
         var example = "127.0.0.1:8080";
-        var listen = section.need("listen", example);
-        var match = LISTEN.matcher(listen.text(example));
+        var listen = section.require("listen", example);
+        var match = LISTEN.matcher(listen.asText(example));
         if (!match.matches() || Integer.parseInt(match.group(1)) > 65535) {
-            throw listen.wrong("not HOST:PORT; write one such as " + example);
+            throw listen.error("not HOST:PORT; write one such as " + example);
         }
-        return new HttpMode(match.group(), section.secret("signing-secret-file", "slack-signing"));
+        return new HttpMode(match.group(), section.requireSecretFile("signing-secret-file", "slack-signing"));
     }
 
-    private static void rejectKey(Section section, String key, String mode) {
+    private static void rejectKey(YamlSection section, String key, String mode) {
         section.find(key).ifPresent(field -> {
-            throw field.wrong("only mode: " + mode + " uses it; remove the key or write mode: " + mode);
+            throw field.error("only mode: " + mode + " uses it; remove the key or write mode: " + mode);
         });
     }
 
@@ -119,10 +125,10 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
     }
 
     private SlackChat createChat(Dependencies dependencies) throws IOException {
-        var secret = mode.secret().as(SlackToken::new);
+        var secret = mode.secret().readAs(SlackToken::new);
         var settings = new SlackSettings(
                 apiUrl,
-                botToken.as(SlackToken::new),
+                botToken.readAs(SlackToken::new),
                 switch (mode) {
                     case SocketMode _ -> new SlackSettings.Mode.Socket(secret);
                     case HttpMode http -> new SlackSettings.Mode.Http(http.address(), secret);
@@ -134,11 +140,11 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
     @Override
     public List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException {
         var appToken = mode instanceof SocketMode(var file)
-                ? Optional.of(file.as(SlackToken::new))
+                ? Optional.of(file.readAs(SlackToken::new))
                 : Optional.<SlackToken>empty();
         return way.checkConnectivity(
                 urlsToCheck(),
-                network -> SlackSetupCheck.run(apiUrl, network, botToken.as(SlackToken::new), appToken, rooms));
+                network -> SlackSetupCheck.run(apiUrl, network, botToken.readAs(SlackToken::new), appToken, rooms));
     }
 
     /// Slack hands out addresses on other hosts for files and sockets, which a proxy may not allow.

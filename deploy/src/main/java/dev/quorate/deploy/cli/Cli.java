@@ -7,7 +7,7 @@ import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.cli.io.UsageException;
 import dev.quorate.deploy.setup.SetupException;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.deploy.yaml.InvalidValue;
+import dev.quorate.deploy.yaml.ConfigException;
 import java.io.PrintStream;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +33,7 @@ public final class Cli {
         } catch (UsageException e) {
             return commandOutput.usageError("quorate: " + TextEscaper.escapeLine(String.valueOf(e.getMessage()))
                     + "\nUsage and examples: " + e.helpCommand());
-        } catch (InvalidValue e) {
+        } catch (ConfigException e) {
             return commandOutput.usageError(String.join("\n", e.lines()));
         } catch (SetupException e) {
             commandOutput.fail(TextEscaper.escapeLine(String.valueOf(e.getMessage())));

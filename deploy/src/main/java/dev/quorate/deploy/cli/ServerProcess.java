@@ -18,7 +18,7 @@ import dev.quorate.deploy.serve.WebServer;
 import dev.quorate.deploy.wiring.BuildInfo;
 import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
-import dev.quorate.deploy.yaml.InvalidValue;
+import dev.quorate.deploy.yaml.ConfigException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -139,7 +139,7 @@ final class ServerProcess {
             try {
                 return switchConfiguration(ConfigurationFile.read(file))
                         .get(ReloadSocket.LONGEST.toSeconds(), TimeUnit.SECONDS);
-            } catch (InvalidValue e) {
+            } catch (ConfigException e) {
                 return reportFailedReload(e.lines());
             } catch (TimeoutException _) {
                 return reportFailedReload(List.of("The bot did not come up within " + ReloadSocket.LONGEST.toSeconds()
@@ -159,7 +159,7 @@ final class ServerProcess {
 
     private synchronized Future<List<String>> switchConfiguration(Configuration read) {
         if (!read.store().equals(configuration.store())) {
-            throw new InvalidValue("`store` has changed. Change it back, or restart the bot to apply the file.");
+            throw new ConfigException("`store` has changed. Change it back, or restart the bot to apply the file.");
         }
         LOG.info("reloading {}", file);
         var outcome = reloads.beginReload(read);

@@ -34,7 +34,7 @@ import dev.quorate.deploy.wiring.HostsWithoutSsh;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.wiring.RedactingEtcd;
 import dev.quorate.deploy.wiring.SystemResolver;
-import dev.quorate.deploy.yaml.InvalidValue;
+import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.etcd.EtcdByGeneration;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
@@ -79,7 +79,7 @@ record StandaloneQuestion(
         var config = call.config().orElse(Usage.CONFIG);
         try {
             return run(ConfigurationFile.read(config));
-        } catch (InvalidValue e) {
+        } catch (ConfigException e) {
             if (ConfigurationFile.belongsToAnotherUser(config)) {
                 return streams.usageError("quorate: Only root and the bot's user can use the keys in "
                         + TextEscaper.escapeLine(config.toString()) + ". Ask the running bot instead:\n  "

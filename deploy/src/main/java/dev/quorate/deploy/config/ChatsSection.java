@@ -2,7 +2,7 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.config.ChatSettings.Console;
-import dev.quorate.deploy.yaml.Mistakes;
+import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.YamlField;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,16 +16,17 @@ final class ChatsSection {
     private ChatsSection() {}
 
     static ChatSettings read(YamlField field) {
-        var section = field.section(keys());
+        var section = field.asSection(keys());
         if (section.values().isEmpty()) {
-            throw section.lacks("no chat is configured; write console: {socket: /run/quorate/chat.sock}");
+            throw section.missingKeyError("no chat is configured; write console: {socket: /run/quorate/chat.sock}");
         }
-        var mistakes = new Mistakes();
+        var configErrors = new ConfigErrors();
         var services = ChatKind.all().stream()
-                .map(kind -> mistakes.read(() -> section.find(kind.name()).map(kind.reader())))
+                .map(kind ->
+                        configErrors.tryRead(() -> section.find(kind.name()).map(kind.reader())))
                 .toList();
-        var console = mistakes.read(() -> section.find("console").map(ChatsSection::parseConsole));
-        mistakes.refuse();
+        var console = configErrors.tryRead(() -> section.find("console").map(ChatsSection::parseConsole));
+        configErrors.throwIfAny();
         return new ChatSettings(
                 services.stream().flatMap(service -> service.get().stream()).toList(), console.get());
     }
@@ -36,17 +37,17 @@ final class ChatsSection {
     }
 
     static Console readConsole(YamlField field) {
-        return parseConsole(field.section(keys()).need("console", "{socket: /run/quorate/chat.sock}"));
+        return parseConsole(field.asSection(keys()).require("console", "{socket: /run/quorate/chat.sock}"));
     }
 
     private static Console parseConsole(YamlField field) {
-        var section = field.section(List.of("socket", "allow-as"));
-        var allowAs = section.read("allow-as", YamlField::flag, false);
+        var section = field.asSection(List.of("socket", "allow-as"));
+        var allowAs = section.read("allow-as", YamlField::asBoolean, false);
         var example = "/run/quorate/chat.sock";
-        var socket = section.need("socket", example).path(example);
+        var socket = section.require("socket", example).asPath(example);
         if (socket.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_SOCKET) {
-            throw section.need("socket", example)
-                    .wrong("longer than the " + LONGEST_SOCKET + " bytes allowed for a socket's path; write "
+            throw section.require("socket", example)
+                    .error("longer than the " + LONGEST_SOCKET + " bytes allowed for a socket's path; write "
                             + example);
         }
         return new Console(socket, allowAs);

@@ -11,10 +11,10 @@ import dev.quorate.deploy.config.ClusterSettings.ClientCertificate;
 import dev.quorate.deploy.config.ClusterSettings.EtcdLogin;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.config.ClusterSettings.Tls;
-import dev.quorate.deploy.yaml.Mistakes;
+import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,14 +61,14 @@ final class ClustersSection {
     }
 
     static List<ClusterSettings> read(YamlField field, Supplier<ChatSettings> chats) {
-        var section = field.section("one key for each cluster");
+        var section = field.asSection("one key for each cluster");
         if (section.values().isEmpty()) {
-            throw field.wrong(
+            throw field.error(
                     "no cluster is configured; write a key for each, such as prod-eu, with endpoints, ssh and rooms");
         }
         var reading = new ClustersSection(chats);
         var clusters = new ArrayList<ClusterSettings>();
-        Mistakes.each(
+        ConfigErrors.readEach(
                 section.values().entrySet(), one -> clusters.add(reading.readCluster(one.getKey(), one.getValue())));
         var hosts = clusters.stream()
                 .mapToInt(cluster -> cluster.inventory().hosts().size())
@@ -78,7 +78,7 @@ final class ClustersSection {
         // Java reports a little less than it was given.
         var given = (Runtime.getRuntime().maxMemory() >> 20) * 1.04;
         if (steps > 0 && needed > given) {
-            throw field.wrong("one bot takes " + MOST_CLUSTERS + " clusters and " + MOST_HOSTS
+            throw field.error("one bot takes " + MOST_CLUSTERS + " clusters and " + MOST_HOSTS
                     + " hosts unless it gets more heap; set QUORATE_JAVA_OPTIONS=-Xmx" + needed + "m");
         }
         return clusters;
@@ -90,27 +90,28 @@ final class ClustersSection {
 
     private ClusterSettings readCluster(String name, YamlField field) {
         if (!isValidName(name)) {
-            throw field.wrong("not a valid cluster name; use only letters, digits, dots, dashes and underscores");
+            throw field.error("not a valid cluster name; use only letters, digits, dots, dashes and underscores");
         }
-        var section = field.section(KEYS);
-        var mistakes = new Mistakes();
-        var endpoints = mistakes.read(() -> readEndpoints(name, section.need("endpoints", ENDPOINTS)));
-        var tls = mistakes.read(() -> readTls(section, endpoints.get()));
-        var auth = mistakes.read(() -> section.find("auth").map(ClustersSection::readLogin));
-        var ssh = mistakes.read(() -> section.find("ssh")
-                .or(() -> section.find("hosts").map(_ -> section.need("ssh", SSH)))
+        var section = field.asSection(KEYS);
+        var configErrors = new ConfigErrors();
+        var endpoints = configErrors.tryRead(() -> readEndpoints(name, section.require("endpoints", ENDPOINTS)));
+        var tls = configErrors.tryRead(() -> readTls(section, endpoints.get()));
+        var auth = configErrors.tryRead(() -> section.find("auth").map(ClustersSection::readLogin));
+        var ssh = configErrors.tryRead(() -> section.find("ssh")
+                .or(() -> section.find("hosts").map(_ -> section.require("ssh", SSH)))
                 .map(SshSection::read));
-        var hosts = mistakes.read(() ->
+        var hosts = configErrors.tryRead(() ->
                 ssh.get().map(login -> readHosts(section.find("hosts"), login)).orElse(Map.of()));
-        var rooms = mistakes.read(() -> new RoomsReader(chats).read(section.need("rooms", "[\"console:ops\"]")));
-        var id = mistakes.read(() -> section.find("cluster-id").map(ClustersSection::readClusterId));
-        var manager = mistakes.read(() -> section.find("managed-by")
+        var rooms =
+                configErrors.tryRead(() -> new RoomsReader(chats).read(section.require("rooms", "[\"console:ops\"]")));
+        var id = configErrors.tryRead(() -> section.find("cluster-id").map(ClustersSection::readClusterId));
+        var manager = configErrors.tryRead(() -> section.find("managed-by")
                 .map(ClustersSection::readManager)
                 .orElseGet(
                         () -> tls.get().filter(_ -> ssh.get().isEmpty()).flatMap(ClustersSection::guessManagerFromCa)));
-        var snapshots = mistakes.read(() -> section.find("snapshots").map(SnapshotsSection::read));
-        var renewal = mistakes.read(() -> section.find("renew-command").map(ClustersSection::readRenewCommand));
-        mistakes.refuse();
+        var snapshots = configErrors.tryRead(() -> section.find("snapshots").map(SnapshotsSection::read));
+        var renewal = configErrors.tryRead(() -> section.find("renew-command").map(ClustersSection::readRenewCommand));
+        configErrors.throwIfAny();
         var inventory = new Inventory(
                 new ClusterName(name),
                 endpoints.get(),
@@ -124,16 +125,16 @@ final class ClustersSection {
 
     private List<Url> readEndpoints(String cluster, YamlField field) {
         var endpoints = new ArrayList<Url>();
-        Mistakes.each(field.items(ENDPOINTS), item -> {
-            var url = Url.parse(item.text(ENDPOINTS))
-                    .orElseThrow(() -> item.wrong("not an endpoint; write http://HOST:PORT or https://HOST:PORT"));
+        ConfigErrors.readEach(field.asList(ENDPOINTS), item -> {
+            var url = Url.parse(item.asText(ENDPOINTS))
+                    .orElseThrow(() -> item.error("not an endpoint; write http://HOST:PORT or https://HOST:PORT"));
             if (!endpoints.isEmpty()
                     && !url.scheme().equals(endpoints.getFirst().scheme())) {
-                throw item.wrong("http and https are mixed; write one of them for all endpoints");
+                throw item.error("http and https are mixed; write one of them for all endpoints");
             }
             var other = takenBy.putIfAbsent(url, cluster);
             if (other != null) {
-                throw item.wrong("this endpoint is in " + other + " already; write it once");
+                throw item.error("this endpoint is in " + other + " already; write it once");
             }
             endpoints.add(url);
         });
@@ -142,21 +143,21 @@ final class ClustersSection {
 
     /// The card shows all of it, so that the approver knows what runs as root.
     private static String readRenewCommand(YamlField field) {
-        var command = field.text("/usr/local/sbin/renew-etcd-certificates").strip();
+        var command = field.asText("/usr/local/sbin/renew-etcd-certificates").strip();
         if (command.isEmpty() || command.length() > LONGEST_COMMAND || !command.matches("[^\\p{C}`]*")) {
-            throw field.wrong("write one line of at most " + LONGEST_COMMAND
+            throw field.error("write one line of at most " + LONGEST_COMMAND
                     + " characters without backticks; put anything longer into a script on the hosts");
         }
         return command;
     }
 
     private static Optional<Distribution> readManager(YamlField field) {
-        var word = field.text("talos");
+        var word = field.asText("talos");
         return word.equalsIgnoreCase("nobody")
                 ? Optional.empty()
                 : Optional.of(Distribution.named(word)
                         .orElseThrow(() ->
-                                field.wrong("not a distribution; write k3s, rke2, k0s, talos, openshift or nobody")));
+                                field.error("not a distribution; write k3s, rke2, k0s, talos, openshift or nobody")));
     }
 
     /// Without an SSH login, only the CA reveals the distribution. An unreadable CA file is reported when it is used.
@@ -170,47 +171,47 @@ final class ClustersSection {
     }
 
     private static ClusterId readClusterId(YamlField field) {
-        return ClusterId.parse(field.text("f317d51bc56a836a"))
-                .orElseThrow(() -> field.wrong("not a cluster id; write the hex digits that `members` shows"));
+        return ClusterId.parse(field.asText("f317d51bc56a836a"))
+                .orElseThrow(() -> field.error("not a cluster id; write the hex digits that `members` shows"));
     }
 
-    private static Optional<Tls> readTls(Section section, List<Url> endpoints) {
+    private static Optional<Tls> readTls(YamlSection section, List<Url> endpoints) {
         var secure = endpoints.getFirst().scheme().equals("https");
         var field = section.find("tls");
         if (!secure) {
             field.filter(tls -> !tls.inherited()).ifPresent(tls -> {
-                throw tls.wrong("the endpoints are http; write https:// there or remove tls");
+                throw tls.error("the endpoints are http; write https:// there or remove tls");
             });
             return Optional.empty();
         }
         var example = "{ca: ca.pem, cert: bot.pem, key: bot.key}";
-        var tls = section.need("tls", example).section(List.of("ca", "cert", "key"));
-        var ca = SecretFile.plain(tls.need("ca", "ca.pem"), "ca.pem");
+        var tls = section.require("tls", example).asSection(List.of("ca", "cert", "key"));
+        var ca = SecretFile.readableFile(tls.require("ca", "ca.pem"), "ca.pem");
         return Optional.of(new Tls(ca, readClientCertificate(tls)));
     }
 
-    private static Optional<ClientCertificate> readClientCertificate(Section tls) {
+    private static Optional<ClientCertificate> readClientCertificate(YamlSection tls) {
         if (tls.find("cert").isEmpty() && tls.find("key").isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new ClientCertificate(
-                SecretFile.plain(tls.need("cert", "bot.pem"), "bot.pem"),
-                SecretFile.at(tls.need("key", "bot.key"), "bot.key")));
+                SecretFile.readableFile(tls.require("cert", "bot.pem"), "bot.pem"),
+                SecretFile.of(tls.require("key", "bot.key"), "bot.key")));
     }
 
     private static EtcdLogin readLogin(YamlField field) {
-        var section = field.section(List.of("username", "password-file"));
+        var section = field.asSection(List.of("username", "password-file"));
         return new EtcdLogin(
-                section.need("username", "root").text("root"),
-                SecretFile.at(section.need("password-file", "etcd-password"), "etcd-password"));
+                section.require("username", "root").asText("root"),
+                SecretFile.of(section.require("password-file", "etcd-password"), "etcd-password"));
     }
 
     private static Map<Address, Ssh> readHosts(Optional<YamlField> field, Ssh standard) {
         var hosts = new HashMap<Address, Ssh>();
-        field.map(at -> at.section("one key for each host, such as \"10.0.1.4\": {}"))
-                .ifPresent(section -> Mistakes.each(section.values().entrySet(), one -> {
+        field.map(at -> at.asSection("one key for each host, such as \"10.0.1.4\": {}"))
+                .ifPresent(section -> ConfigErrors.readEach(section.values().entrySet(), one -> {
                     if (!Address.isValid(one.getKey())) {
-                        throw one.getValue().wrong("not a host address; write an IP address or a DNS name");
+                        throw one.getValue().error("not a host address; write an IP address or a DNS name");
                     }
                     hosts.put(new Address(one.getKey()), SshSection.applyOverrides(standard, one.getValue()));
                 }));

@@ -1,9 +1,9 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.deploy.yaml.Defaults;
-import dev.quorate.deploy.yaml.InvalidValue;
-import dev.quorate.deploy.yaml.Mistakes;
+import dev.quorate.deploy.yaml.ConfigErrors;
+import dev.quorate.deploy.yaml.ConfigException;
+import dev.quorate.deploy.yaml.YamlDefaults;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Reads the operator's file. Bounded before anything is parsed: 256 KiB, and the levels that YamlText allows.
-/// A file with mistakes ends in one `InvalidValue` that has all of them.
+/// Reads the operator's file. Bounded before anything is parsed: 256 KiB, and the levels that ConfigYamlParser allows.
+/// A file with mistakes ends in one `ConfigException` that has all of them.
 public final class ConfigurationFile {
     private static final int MOST_MISTAKES = 50;
     private static final int LARGEST = 256 * 1024;
@@ -48,13 +48,13 @@ public final class ConfigurationFile {
 
     /// Reads only the store, so that commands that read the audit record work even if other sections are unfinished.
     public static StoreSettings readStore(Path file) {
-        return readPart(file, root -> StoreSection.read(root.section(KEYS)));
+        return readPart(file, root -> StoreSection.read(root.asSection(KEYS)));
     }
 
     /// Reads only the console's settings, for people who may talk to the bot but must not see its secrets.
     public static ChatSettings.Console readConsole(Path file) {
         return readPart(
-                file, root -> ChatsSection.readConsole(root.section(KEYS).need("chats", CHATS)));
+                file, root -> ChatsSection.readConsole(root.asSection(KEYS).require("chats", CHATS)));
     }
 
     /// True if the bot's own folder is closed to this user. Its secrets are then closed too, which is no mistake.
@@ -62,21 +62,21 @@ public final class ConfigurationFile {
         try {
             var folder = readStore(file).folder();
             return Files.exists(folder) && !Files.isReadable(folder);
-        } catch (InvalidValue _) {
+        } catch (ConfigException _) {
             return false;
         }
     }
 
     private static <T> T readPart(Path file, Function<YamlField, T> reader) {
         try {
-            var mistakes = new Mistakes();
-            var value = mistakes.read(() -> reader.apply(YamlField.root(file, readText(file), mistakes)));
-            mistakes.refuse();
+            var configErrors = new ConfigErrors();
+            var value = configErrors.tryRead(() -> reader.apply(YamlField.root(file, readText(file), configErrors)));
+            configErrors.throwIfAny();
             return value.get();
-        } catch (InvalidValue complaint) {
+        } catch (ConfigException complaint) {
             var said = new HashSet<String>();
-            throw new InvalidValue(complaint.lines().stream()
-                    .filter(line -> said.add(Defaults.withoutHeir(line)))
+            throw new ConfigException(complaint.lines().stream()
+                    .filter(line -> said.add(YamlDefaults.stripInheritedPath(line)))
                     .sorted(Comparator.comparingInt(ConfigurationFile::lineNumberOf))
                     .limit(MOST_MISTAKES)
                     .map(TextEscaper::escapeLine)
@@ -85,25 +85,25 @@ public final class ConfigurationFile {
     }
 
     private static Configuration readAll(YamlField root) {
-        var top = root.section(KEYS);
-        var mistakes = new Mistakes();
-        var store = mistakes.read(() -> StoreSection.read(top));
-        var people = mistakes.read(
-                () -> PeopleSection.read(top.need("people", "{alice: {unix: alice, groups: [etcd-oncall]}}")));
-        var merged = mistakes.read(() -> DefaultsSection.mergeIntoClusters(top));
-        var policy = mistakes.read(() -> new PolicySection(root, people).read(top.find("policy"), merged));
-        var chats = mistakes.read(() -> ChatsSection.read(top.need("chats", CHATS)));
-        var clusters = mistakes.read(() -> ClustersSection.read(merged.get(), chats));
-        var witnesses = mistakes.read(() -> WitnessSection.read(top.find("witness"), chats));
-        var http = mistakes.read(() -> top.find("http").map(at -> HttpSection.read(at, chats, people)));
-        var watch = mistakes.read(() -> WatchSection.read(
+        var top = root.asSection(KEYS);
+        var configErrors = new ConfigErrors();
+        var store = configErrors.tryRead(() -> StoreSection.read(top));
+        var people = configErrors.tryRead(
+                () -> PeopleSection.read(top.require("people", "{alice: {unix: alice, groups: [etcd-oncall]}}")));
+        var merged = configErrors.tryRead(() -> DefaultsSection.mergeIntoClusters(top));
+        var policy = configErrors.tryRead(() -> new PolicySection(root, people).read(top.find("policy"), merged));
+        var chats = configErrors.tryRead(() -> ChatsSection.read(top.require("chats", CHATS)));
+        var clusters = configErrors.tryRead(() -> ClustersSection.read(merged.get(), chats));
+        var witnesses = configErrors.tryRead(() -> WitnessSection.read(top.find("witness"), chats));
+        var http = configErrors.tryRead(() -> top.find("http").map(at -> HttpSection.read(at, chats, people)));
+        var watch = configErrors.tryRead(() -> WatchSection.read(
                 merged.get(),
                 clusters.get(),
                 policy.get(),
                 people.get(),
                 top.find("http").isPresent()));
-        var paging = mistakes.read(() -> PagingSection.read(top));
-        mistakes.refuse();
+        var paging = configErrors.tryRead(() -> PagingSection.read(top));
+        configErrors.throwIfAny();
         var allowAs =
                 chats.get().console().filter(ChatSettings.Console::allowAs).isPresent();
         return new Configuration(
@@ -120,27 +120,27 @@ public final class ConfigurationFile {
 
     private static String readText(Path file) {
         if (Files.notExists(file)) {
-            throw new InvalidValue(
+            throw new ConfigException(
                     file + ": there is no such file; name one with --config FILE, or run `quorate init`");
         }
         if (!Files.isReadable(file)) {
-            throw new InvalidValue(file + ": is not readable for " + System.getProperty("user.name")
+            throw new ConfigException(file + ": is not readable for " + System.getProperty("user.name")
                     + "; run this as the bot's user, or change the owner of the file or its folder");
         }
         if (!Files.isRegularFile(file)) {
-            throw new InvalidValue(file + ": is not a file; name one with --config FILE");
+            throw new ConfigException(file + ": is not a file; name one with --config FILE");
         }
         WritePermissionCheck.check(file);
         try (var in = Files.newInputStream(file)) {
             return decodeUtf8(file, in.readNBytes(LARGEST + 1));
         } catch (IOException e) {
-            throw new InvalidValue(file + ": cannot be read; check the disk and the file's owner");
+            throw new ConfigException(file + ": cannot be read; check the disk and the file's owner");
         }
     }
 
     private static String decodeUtf8(Path file, byte[] bytes) {
         if (bytes.length > LARGEST) {
-            throw new InvalidValue(file + ": is larger than 256 KiB; name the configuration of Quorate");
+            throw new ConfigException(file + ": is larger than 256 KiB; name the configuration of Quorate");
         }
         try {
             return StandardCharsets.UTF_8
@@ -148,7 +148,7 @@ public final class ConfigurationFile {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new InvalidValue(file + ": is not UTF-8 text; save it as UTF-8");
+            throw new ConfigException(file + ": is not UTF-8 text; save it as UTF-8");
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.deploy.yaml.Defaults;
-import dev.quorate.deploy.yaml.Section;
+import dev.quorate.deploy.yaml.YamlDefaults;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import java.util.List;
 
 /// Reads `defaults`: any key of a cluster, except those that say which etcd it is. The readers of those keys see only
@@ -13,19 +13,19 @@ final class DefaultsSection {
     private DefaultsSection() {}
 
     /// Returns `clusters`, with the defaults in each of them.
-    static YamlField mergeIntoClusters(Section top) {
-        var clusters = top.need("clusters", "a section with one key for each cluster");
+    static YamlField mergeIntoClusters(YamlSection top) {
+        var clusters = top.require("clusters", "a section with one key for each cluster");
         return top.find("defaults")
-                .map(defaults -> Defaults.under(clusters, validate(defaults)))
+                .map(defaults -> YamlDefaults.applyToEach(clusters, validate(defaults)))
                 .orElse(clusters);
     }
 
     private static YamlField validate(YamlField defaults) {
-        defaults.section("the keys that the clusters share, such as ssh and rooms")
+        defaults.asSection("the keys that the clusters share, such as ssh and rooms")
                 .values()
                 .forEach((key, value) -> {
                     if (IDENTITY.stream().anyMatch(key::equalsIgnoreCase)) {
-                        throw value.wrong("clusters cannot share this; write it under each cluster");
+                        throw value.error("clusters cannot share this; write it under each cluster");
                     }
                 });
         return defaults;

@@ -21,25 +21,25 @@ final class HttpSection {
     private HttpSection() {}
 
     static HttpSettings read(YamlField field, Supplier<ChatSettings> chats, Supplier<ConfiguredPeople> people) {
-        var section = field.section(KEYS);
+        var section = field.asSection(KEYS);
         var url = section.read("url", at -> Optional.of(readUrl(at)), Optional.<URI>empty());
         var proxy = section.read(
                 "proxy",
                 at -> Optional.of(ProxySection.read(at, new RoomsReader(chats), people)),
                 Optional.<ProxyLogin>empty());
         if (section.find("proxy").isPresent() && section.find("url").isEmpty()) {
-            throw section.lacks("a proxy needs the key url; write url: https://quorate.example.com");
+            throw section.missingKeyError("a proxy needs the key url; write url: https://quorate.example.com");
         }
         return new HttpSettings(
-                readListenAddress(section.need("listen", EXAMPLE)), url, proxy, HttpTokens.read(section));
+                readListenAddress(section.require("listen", EXAMPLE)), url, proxy, HttpTokens.read(section));
     }
 
     /// A port alone means loopback.
     private static InetSocketAddress readListenAddress(YamlField field) {
-        var match = LISTEN.matcher(field.text(EXAMPLE));
+        var match = LISTEN.matcher(field.asText(EXAMPLE));
         var port = match.matches() ? Integer.parseInt(match.group(2)) : 0;
         if (port < 1 || port > 65535) {
-            throw field.wrong("not PORT or ADDRESS:PORT; write " + EXAMPLE + " for loopback, or 10.0.0.5:" + EXAMPLE);
+            throw field.error("not PORT or ADDRESS:PORT; write " + EXAMPLE + " for loopback, or 10.0.0.5:" + EXAMPLE);
         }
         var host = Optional.ofNullable(match.group(1)).filter(name -> !name.isEmpty() && !name.equals("localhost"));
         return new InetSocketAddress(parseAddress(field, host.orElse("127.0.0.1")), port);
@@ -49,19 +49,19 @@ final class HttpSection {
         try {
             return InetAddress.ofLiteral(text);
         } catch (IllegalArgumentException _) {
-            throw field.wrong("not an IP address; write one such as 10.0.0.5");
+            throw field.error("not an IP address; write one such as 10.0.0.5");
         }
     }
 
     private static URI readUrl(YamlField field) {
-        var url = URI.create(field.url("https", "http"));
+        var url = URI.create(field.asUrl("https", "http"));
         if (url.getRawPath().length() > 1 || url.getRawQuery() != null || url.getRawFragment() != null) {
-            throw field.wrong(
+            throw field.error(
                     "the page needs a host name of its own, without a path; write https://quorate.example.com");
         }
         // Discord refuses a whole card for a link to a bare name.
         if (!url.getHost().contains(".") && !url.getHost().equals("localhost")) {
-            throw field.wrong("chats link only to full host names; write one such as https://quorate.example.com");
+            throw field.error("chats link only to full host names; write one such as https://quorate.example.com");
         }
         return URI.create(url.getScheme() + "://" + url.getRawAuthority());
     }

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import dev.quorate.http.monitoring.Token;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// The files with the tokens that Prometheus and Alertmanager show.
 public record HttpTokens(Optional<SecretFile> metrics, Optional<SecretFile> alerts) {
 
-    static HttpTokens read(Section http) {
+    static HttpTokens read(YamlSection http) {
         return new HttpTokens(
                 http.find("metrics-token-file").map(HttpTokens::readTokenFile),
                 http.find("alerts-token-file").map(HttpTokens::readTokenFile));
@@ -24,9 +24,9 @@ public record HttpTokens(Optional<SecretFile> metrics, Optional<SecretFile> aler
     }
 
     private static SecretFile readTokenFile(YamlField field) {
-        var file = SecretFile.at(field, "/etc/quorate/token");
+        var file = SecretFile.of(field, "/etc/quorate/token");
         if (Files.isRegularFile(file.path()) && !holdsToken(file)) {
-            field.note("a token is one word of at least " + Token.SHORTEST
+            field.recordError("a token is one word of at least " + Token.SHORTEST
                     + " ASCII characters; name a file with one, such as from openssl rand -hex 32");
         }
         return file;

@@ -1,10 +1,10 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.watch.PagerAlerts;
-import dev.quorate.deploy.yaml.CaFile;
+import dev.quorate.deploy.yaml.CaFileSetting;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import dev.quorate.http.paging.HeartbeatUrl;
 import java.io.IOException;
 import java.net.URI;
@@ -26,28 +26,29 @@ final class PagingSection {
 
     private PagingSection() {}
 
-    static PagingSettings read(Section top) {
+    static PagingSettings read(YamlSection top) {
         return new PagingSettings(
                 top.read("alertmanager", field -> Optional.of(readAlertmanagers(field)), Optional.empty()),
                 top.read("heartbeat", field -> Optional.of(readHeartbeat(field)), Optional.empty()));
     }
 
     private static PagingSettings.Alertmanagers readAlertmanagers(YamlField field) {
-        var section = field.section(List.of("url", "token-file", "username", "password-file", CaFile.KEY, "labels"));
-        var username = section.find("username").map(name -> name.text("quorate"));
+        var section =
+                field.asSection(List.of("url", "token-file", "username", "password-file", CaFileSetting.KEY, "labels"));
+        var username = section.find("username").map(name -> name.asText("quorate"));
         var token = section.find("token-file");
         var password = section.find("password-file");
         if (token.isPresent() && (username.isPresent() || password.isPresent())) {
-            throw token.get().wrong("there are two logins; keep token-file, or username with password-file");
+            throw token.get().error("there are two logins; keep token-file, or username with password-file");
         }
         if (username.isPresent() != password.isPresent()) {
-            throw section.lacks("username and password-file belong together; write both, or neither");
+            throw section.missingKeyError("username and password-file belong together; write both, or neither");
         }
-        var secret = token.or(() -> password).map(file -> SecretFile.at(file, "/etc/quorate/alertmanager-secret"));
-        var listed = section.need("url", ALERTMANAGER);
-        var urls = listed.oneOrMore("[\"" + ALERTMANAGER + "\"]");
+        var secret = token.or(() -> password).map(file -> SecretFile.of(file, "/etc/quorate/alertmanager-secret"));
+        var listed = section.require("url", ALERTMANAGER);
+        var urls = listed.asOneOrMore("[\"" + ALERTMANAGER + "\"]");
         if (urls.size() > MOST_URLS) {
-            throw listed.wrong("there are more than " + MOST_URLS + " URLs; name each Alertmanager once");
+            throw listed.error("there are more than " + MOST_URLS + " URLs; name each Alertmanager once");
         }
         return new PagingSettings.Alertmanagers(
                 urls.stream()
@@ -56,60 +57,61 @@ final class PagingSection {
                         .toList(),
                 username,
                 secret,
-                CaFile.in(section),
+                CaFileSetting.read(section),
                 section.read("labels", PagingSection::readLabels, Map.of()));
     }
 
     /// Alertmanager mostly speaks plain HTTP inside a network. That is refused only where it would expose a login.
     private static URI readBaseUrl(YamlField field, boolean hasLogin) {
-        var url = HeartbeatUrl.parse(field.text(ALERTMANAGER))
+        var url = HeartbeatUrl.parse(field.asText(ALERTMANAGER))
                 .filter(read -> read.getRawQuery() == null && read.getRawFragment() == null)
                 .orElseThrow(
-                        () -> field.wrong("not a URL without a login, `?` or `#`; write one such as " + ALERTMANAGER));
-        return hasLogin ? URI.create(field.url("https", "http")) : url;
+                        () -> field.error("not a URL without a login, `?` or `#`; write one such as " + ALERTMANAGER));
+        return hasLogin ? URI.create(field.asUrl("https", "http")) : url;
     }
 
     private static Map<String, String> readLabels(YamlField field) {
         var labels = new HashMap<String, String>();
-        field.section(LABELS).values().forEach((name, value) -> {
+        field.asSection(LABELS).values().forEach((name, value) -> {
             if (!name.matches("(?!__)[a-zA-Z_][a-zA-Z0-9_]*")) {
-                value.note("not the name of a label; write letters, digits and _, as in " + LABELS);
+                value.recordError("not the name of a label; write letters, digits and _, as in " + LABELS);
             } else if (PagerAlerts.OWN_LABELS.contains(name)) {
-                value.note("Quorate sets this label itself; write another, as in " + LABELS);
+                value.recordError("Quorate sets this label itself; write another, as in " + LABELS);
             }
-            labels.put(name, value.text("platform"));
+            labels.put(name, value.asText("platform"));
         });
         if (labels.size() > MOST_LABELS) {
-            throw field.wrong("there are more than " + MOST_LABELS + " labels; keep those that your routes match");
+            throw field.error("there are more than " + MOST_LABELS + " labels; keep those that your routes match");
         }
         return labels;
     }
 
     private static PagingSettings.Heartbeat readHeartbeat(YamlField field) {
-        var section = field.section(List.of("url", "url-file", "every", CaFile.KEY));
+        var section = field.asSection(List.of("url", "url-file", "every", CaFileSetting.KEY));
         var file = section.find("url-file");
         if (file.isPresent() && section.find("url").isPresent()) {
-            throw file.get().wrong("there are two URLs; keep url or url-file");
+            throw file.get().error("there are two URLs; keep url or url-file");
         }
         return new PagingSettings.Heartbeat(
-                file.isPresent() ? Optional.empty() : Optional.of(readHeartbeatUrl(section.need("url", HEARTBEAT))),
+                file.isPresent() ? Optional.empty() : Optional.of(readHeartbeatUrl(section.require("url", HEARTBEAT))),
                 file.map(PagingSection::readUrlFile),
                 section.read(
                         "every",
-                        every -> every.duration(Duration.ofSeconds(10), Duration.ofHours(1), "10s to 1h, such as 1m"),
+                        every -> every.asDuration(Duration.ofSeconds(10), Duration.ofHours(1), "10s to 1h, such as 1m"),
                         EVERY),
-                CaFile.in(section));
+                CaFileSetting.read(section));
     }
 
     private static URI readHeartbeatUrl(YamlField field) {
-        return HeartbeatUrl.parse(field.text(HEARTBEAT))
-                .orElseThrow(() -> field.wrong("not a URL without a login; write one such as " + HEARTBEAT));
+        return HeartbeatUrl.parse(field.asText(HEARTBEAT))
+                .orElseThrow(() -> field.error("not a URL without a login; write one such as " + HEARTBEAT));
     }
 
     private static SecretFile readUrlFile(YamlField field) {
-        var file = SecretFile.at(field, "/etc/quorate/heartbeat-url");
+        var file = SecretFile.of(field, "/etc/quorate/heartbeat-url");
         if (Files.isRegularFile(file.path()) && !holdsUrl(file)) {
-            field.note(file.path() + " does not hold a URL without a login; put one into it, such as " + HEARTBEAT);
+            field.recordError(
+                    file.path() + " does not hold a URL without a login; put one into it, such as " + HEARTBEAT);
         }
         return file;
     }

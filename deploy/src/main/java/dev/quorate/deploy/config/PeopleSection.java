@@ -4,9 +4,9 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.chats.ChatKind.IdFormat;
-import dev.quorate.deploy.yaml.Mistakes;
-import dev.quorate.deploy.yaml.Section;
+import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,58 +48,59 @@ final class PeopleSection {
     private PeopleSection() {}
 
     static ConfiguredPeople read(YamlField people) {
-        var section = people.section("one key for each person, such as alice: " + EXAMPLE);
+        var section = people.asSection("one key for each person, such as alice: " + EXAMPLE);
         if (section.values().isEmpty()) {
-            throw people.wrong("nobody is listed; write a key for each person, such as alice: " + EXAMPLE);
+            throw people.error("nobody is listed; write a key for each person, such as alice: " + EXAMPLE);
         }
         var reading = new PeopleSection();
-        Mistakes.each(section.values().entrySet(), one -> reading.addPerson(one.getKey(), one.getValue()));
+        ConfigErrors.readEach(section.values().entrySet(), one -> reading.addPerson(one.getKey(), one.getValue()));
         return new ConfiguredPeople(reading.byName, reading.byAccount, false);
     }
 
     private void addPerson(String name, YamlField field) {
         if (!NAME.matcher(name).matches()) {
-            field.note("not a valid name; use up to 32 of a-z, 0-9, dot, dash and underscore, starting with a letter or"
-                    + " digit");
+            field.recordError(
+                    "not a valid name; use up to 32 of a-z, 0-9, dot, dash and underscore, starting with a letter or"
+                            + " digit");
         }
-        var section = field.section(KEYS);
+        var section = field.asSection(KEYS);
         var person = new Person(name, readGroups(section));
         byName.put(name, person);
-        Mistakes.each(
+        ConfigErrors.readEach(
                 ACCOUNTS,
                 kind -> section.find(kind.chat())
-                        .ifPresent(accounts -> Mistakes.each(
-                                accounts.oneOrMore(kind.ids().example()), one -> addAccount(kind, one, person))));
+                        .ifPresent(accounts -> ConfigErrors.readEach(
+                                accounts.asOneOrMore(kind.ids().example()), one -> addAccount(kind, one, person))));
         if (byAccount.values().stream().noneMatch(person::equals)) {
-            throw section.lacks("has no account; write at least one of " + String.join(", ", CHATS));
+            throw section.missingKeyError("has no account; write at least one of " + String.join(", ", CHATS));
         }
     }
 
     private void addAccount(AccountKind kind, YamlField field, Person person) {
-        var id = field.text(kind.ids().example());
+        var id = field.asText(kind.ids().example());
         if (id.chars().anyMatch(Character::isISOControl)) {
-            throw field.wrong("a backslash in double quotes is an escape; write single quotes, as in 'CORP\\bob'");
+            throw field.error("a backslash in double quotes is an escape; write single quotes, as in 'CORP\\bob'");
         }
         if (!kind.ids().matches(id)) {
-            throw field.wrong(
+            throw field.error(
                     "not an account of " + kind.chat() + "; write " + kind.ids().example());
         }
         var other = byAccount.putIfAbsent(new Account(kind.chat(), id), person);
         if (other != null) {
-            throw field.wrong("the account " + id + " belongs to " + other.name()
+            throw field.error("the account " + id + " belongs to " + other.name()
                     + " already; list each account under one person only");
         }
     }
 
-    private static Set<String> readGroups(Section section) {
+    private static Set<String> readGroups(YamlSection section) {
         var groups = new HashSet<String>();
         section.find("groups").ifPresent(field -> {
-            groups.addAll(field.texts("[etcd-oncall]"));
+            groups.addAll(field.asTexts("[etcd-oncall]"));
             groups.stream()
                     .filter(group -> !GROUP.matcher(group).matches())
                     .findFirst()
                     .ifPresent(group -> {
-                        throw field.wrong(group + " is not a valid group name; write one such as etcd-oncall");
+                        throw field.error(group + " is not a valid group name; write one such as etcd-oncall");
                     });
         });
         return groups;

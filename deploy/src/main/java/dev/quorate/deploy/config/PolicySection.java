@@ -5,9 +5,9 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Risk;
-import dev.quorate.deploy.yaml.Mistakes;
-import dev.quorate.deploy.yaml.Section;
+import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -40,12 +40,12 @@ final class PolicySection {
         var written = readOverrides(policy);
         var common = applyOverrides(ApprovalPolicy.defaults(), written);
         var own = new HashMap<ClusterName, ApprovalPolicy>();
-        Mistakes.each(
-                clusters.get().section("one key for each cluster").values().entrySet(), cluster -> {
+        ConfigErrors.readEach(
+                clusters.get().asSection("one key for each cluster").values().entrySet(), cluster -> {
                     if (ClustersSection.isValidName(cluster.getKey())) {
                         var overrides = readOverrides(cluster.getValue().find("policy"));
                         var rules = applyOverrides(common, overrides);
-                        Mistakes.each(
+                        ConfigErrors.readEach(
                                 ApprovalPolicy.RISKS,
                                 risk -> refuseEmptyGroups(
                                         risk,
@@ -61,7 +61,7 @@ final class PolicySection {
 
     private static Map<Risk, YamlField> readOverrides(Optional<YamlField> policy) {
         var written = new EnumMap<Risk, YamlField>(Risk.class);
-        policy.map(field -> field.section(
+        policy.map(field -> field.asSection(
                         ApprovalPolicy.RISKS.stream().map(Risk::word).toList()))
                 .ifPresent(section -> ApprovalPolicy.RISKS.forEach(
                         risk -> section.find(risk.word()).ifPresent(field -> written.put(risk, field))));
@@ -70,33 +70,33 @@ final class PolicySection {
 
     private static ApprovalPolicy applyOverrides(ApprovalPolicy standard, Map<Risk, YamlField> written) {
         var rules = new EnumMap<>(standard.rules());
-        Mistakes.each(
+        ConfigErrors.readEach(
                 written.entrySet(),
                 one -> rules.put(
                         one.getKey(),
                         applyOverrides(
-                                standard.ruleFor(one.getKey()), one.getValue().section(KEYS))));
+                                standard.ruleFor(one.getKey()), one.getValue().asSection(KEYS))));
         return new ApprovalPolicy(rules);
     }
 
-    private static Rule applyOverrides(Rule standard, Section section) {
+    private static Rule applyOverrides(Rule standard, YamlSection section) {
         return new Rule(
-                section.read("approvals", field -> field.number(1, MOST_APPROVALS), standard.approvals()),
-                section.read("from", field -> Set.copyOf(field.texts("[etcd-oncall]")), standard.from()),
+                section.read("approvals", field -> field.asInt(1, MOST_APPROVALS), standard.approvals()),
+                section.read("from", field -> Set.copyOf(field.asTexts("[etcd-oncall]")), standard.from()),
                 section.read("expires", PolicySection::readExpiry, standard.expires()),
                 section.read("reason", PolicySection::readReasonRequired, standard.reason()),
-                section.read("type-cluster-name", YamlField::flag, standard.typeClusterName()));
+                section.read("type-cluster-name", YamlField::asBoolean, standard.typeClusterName()));
     }
 
     private static Duration readExpiry(YamlField field) {
-        return field.duration(SHORTEST, LONGEST, "a time such as 30s, 15m or 1h, at most 24h");
+        return field.asDuration(SHORTEST, LONGEST, "a time such as 30s, 15m or 1h, at most 24h");
     }
 
     private static boolean readReasonRequired(YamlField field) {
-        return switch (field.text("required or optional").toLowerCase(Locale.ROOT)) {
+        return switch (field.asText("required or optional").toLowerCase(Locale.ROOT)) {
             case "required" -> true;
             case "optional" -> false;
-            default -> throw field.wrong("unknown value; write required or optional");
+            default -> throw field.error("unknown value; write required or optional");
         };
     }
 
@@ -106,14 +106,14 @@ final class PolicySection {
                 .filter(group -> people.get().countInGroups(Set.of(group)) == 0)
                 .findFirst()
                 .ifPresent(group -> {
-                    throw field.wrong(nameDefaultRule(risk, field) + "nobody is in the group " + group
+                    throw field.error(nameDefaultRule(risk, field) + "nobody is in the group " + group
                             + ", so nobody could approve;" + " write groups: [" + group
                             + "] for the people who may approve, or name another group here");
                 });
         var allowed = people.get().countInGroups(rule.from());
         var isWritten = !field.keyPath().isEmpty();
         if (isWritten && rule.approvals() > allowed) {
-            throw field.wrong("needs " + rule.approvals() + " approvals from "
+            throw field.error("needs " + rule.approvals() + " approvals from "
                     + String.join(", ", rule.from().stream().sorted().toList()) + ", which has only "
                     + Amounts.count(allowed, "person", "people")
                     + "; add people to the group, or require fewer approvals");

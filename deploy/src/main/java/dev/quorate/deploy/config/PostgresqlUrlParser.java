@@ -41,15 +41,15 @@ final class PostgresqlUrlParser {
                     || user == null
                     || user.isEmpty()
                     || uri.getPath().length() < 2) {
-                throw field.wrong("not a database URL; write " + EXAMPLE);
+                throw field.error("not a database URL; write " + EXAMPLE);
             }
             if (user.contains(":")) {
-                throw field.wrong("this contains a password; write " + EXAMPLE
+                throw field.error("this contains a password; write " + EXAMPLE
                         + " and put the password into store-password-file");
             }
             return uri;
         } catch (URISyntaxException e) {
-            throw field.wrong("not a database URL; write " + EXAMPLE);
+            throw field.error("not a database URL; write " + EXAMPLE);
         }
     }
 
@@ -59,7 +59,7 @@ final class PostgresqlUrlParser {
             for (var option : uri.getQuery().split("&", -1)) {
                 var words = option.split("=", 2);
                 if (words.length < 2 || !OPTIONS.contains(words[0])) {
-                    throw field.wrong("unknown option " + words[0] + "; write one of " + String.join(", ", OPTIONS));
+                    throw field.error("unknown option " + words[0] + "; write one of " + String.join(", ", OPTIONS));
                 }
                 options.put(words[0], words[1]);
             }
@@ -71,15 +71,15 @@ final class PostgresqlUrlParser {
     private static String readSslMode(YamlField field, URI uri, Map<String, String> options) {
         var mode = options.getOrDefault("sslmode", THIS_MACHINE.contains(uri.getHost()) ? "prefer" : "verify-full");
         if (!MODES.contains(mode)) {
-            throw field.wrong("unknown sslmode " + mode + "; write one of " + String.join(", ", MODES));
+            throw field.error("unknown sslmode " + mode + "; write one of " + String.join(", ", MODES));
         }
         return mode;
     }
 
     private static Path readCaFile(YamlField field, String file) {
-        var path = field.path(file, EXAMPLE + "?sslrootcert=db-ca.pem");
+        var path = field.asPath(file, EXAMPLE + "?sslrootcert=db-ca.pem");
         if (!Files.isReadable(path)) {
-            throw field.wrong("there is no readable file " + path + "; name the database's CA certificate");
+            throw field.error("there is no readable file " + path + "; name the database's CA certificate");
         }
         return path;
     }

@@ -21,59 +21,59 @@ final class ProxySection {
     private ProxySection() {}
 
     static ProxyLogin read(YamlField field, RoomsReader names, Supplier<ConfiguredPeople> people) {
-        var section = field.section(List.of("header", "from", "rooms", "logins"));
+        var section = field.asSection(List.of("header", "from", "rooms", "logins"));
         return new ProxyLogin(
-                readHeader(section.need("header", HEADER)),
-                section.need("from", FROM).items(FROM).stream()
+                readHeader(section.require("header", HEADER)),
+                section.require("from", FROM).asList(FROM).stream()
                         .map(ProxySection::readAddress)
                         .collect(Collectors.toSet()),
                 section.read("logins", at -> readLogins(at, people.get()), Map.of()),
-                readRooms(section.need("rooms", ROOMS), names, people.get()));
+                readRooms(section.require("rooms", ROOMS), names, people.get()));
     }
 
     private static String readHeader(YamlField field) {
-        var name = field.text(HEADER);
+        var name = field.asText(HEADER);
         if (!name.matches("[A-Za-z][A-Za-z0-9_-]{0,99}")) {
-            throw field.wrong("not the name of a header; write one such as " + HEADER);
+            throw field.error("not the name of a header; write one such as " + HEADER);
         }
         return name;
     }
 
     private static InetAddress readAddress(YamlField field) {
-        var address = HttpSection.parseAddress(field, field.text(FROM));
+        var address = HttpSection.parseAddress(field, field.asText(FROM));
         if (address.isAnyLocalAddress()) {
-            throw field.wrong("no request comes from this address; write the proxy's own, such as " + FROM);
+            throw field.error("no request comes from this address; write the proxy's own, such as " + FROM);
         }
         return address;
     }
 
     private static Map<String, String> readLogins(YamlField field, ConfiguredPeople people) {
         var logins = new HashMap<String, String>();
-        field.section(LOGINS).values().forEach((login, at) -> {
-            var person = at.text("a name under people");
+        field.asSection(LOGINS).values().forEach((login, at) -> {
+            var person = at.asText("a name under people");
             if (people.findByName(person).isEmpty()) {
-                at.note("there is no such person under people; remove this login, or add the person");
+                at.recordError("there is no such person under people; remove this login, or add the person");
             }
             logins.put(login, person);
         });
         if (logins.isEmpty()) {
-            throw field.wrong("there is no login; write " + LOGINS + ", or remove the key");
+            throw field.error("there is no login; write " + LOGINS + ", or remove the key");
         }
         return logins;
     }
 
     private static Map<String, Set<String>> readRooms(YamlField field, RoomsReader names, ConfiguredPeople people) {
         var rooms = new HashMap<String, Set<String>>();
-        field.section(ROOMS).values().forEach((room, at) -> {
+        field.asSection(ROOMS).values().forEach((room, at) -> {
             names.check(room, at);
-            var groups = Set.copyOf(at.texts("[etcd-oncall]"));
+            var groups = Set.copyOf(at.asTexts("[etcd-oncall]"));
             if (people.countInGroups(groups) == 0) {
-                at.note("nobody under people is in these groups; write a group that people have");
+                at.recordError("nobody under people is in these groups; write a group that people have");
             }
             rooms.put(room, groups);
         });
         if (rooms.isEmpty()) {
-            throw field.wrong("there is no room; write " + ROOMS);
+            throw field.error("there is no room; write " + ROOMS);
         }
         return rooms;
     }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.chats.ChatKind.IdFormat;
-import dev.quorate.deploy.yaml.Mistakes;
+import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.YamlField;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,12 +32,12 @@ final class RoomsReader {
 
     List<String> read(YamlField field) {
         var example = "[\"console:ops\"]";
-        Mistakes.each(field.items(example), this::check);
-        return field.texts(example);
+        ConfigErrors.readEach(field.asList(example), this::check);
+        return field.asTexts(example);
     }
 
     private void check(YamlField field) {
-        check(field.text("a room such as console:ops"), field);
+        check(field.asText("a room such as console:ops"), field);
     }
 
     /// Reports a mistake at `field`.
@@ -45,13 +45,13 @@ final class RoomsReader {
         var kind = kinds.stream()
                 .filter(known -> text.startsWith(known.chat() + ":"))
                 .findFirst()
-                .orElseThrow(() -> field.wrong("not a room; write " + listForms()));
+                .orElseThrow(() -> field.error("not a room; write " + listForms()));
         if (!kind.ids().matches(text.substring(kind.chat().length() + 1))) {
-            throw field.wrong("not a room of " + kind.chat() + "; write one such as "
+            throw field.error("not a room of " + kind.chat() + "; write one such as "
                     + kind.ids().example());
         }
         if (!kind.served().test(chats.get())) {
-            throw field.wrong("chats has no " + kind.chat() + "; write chats." + kind.chat() + " or remove this room");
+            throw field.error("chats has no " + kind.chat() + "; write chats." + kind.chat() + " or remove this room");
         }
     }
 

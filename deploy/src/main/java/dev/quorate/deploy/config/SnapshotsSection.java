@@ -3,8 +3,8 @@ package dev.quorate.deploy.config;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import dev.quorate.snapshot.AgeKeys;
 import dev.quorate.snapshot.AwsEnvironment;
 import java.io.IOException;
@@ -37,39 +37,39 @@ final class SnapshotsSection {
     private SnapshotsSection() {}
 
     static SnapshotSettings read(YamlField field) {
-        var section = field.section(KEYS);
+        var section = field.asSection(KEYS);
         var keep = section.read("keep", SnapshotsSection::readKeepPolicy, RetentionPolicy.keepLast(USUALLY_KEPT));
         var programs = section.read("drill-with", SnapshotsSection::readFolders, List.<Path>of());
         var copyTo = section.read(
                 "copy-to", at -> Optional.of(readCopyTo(at)), Optional.<SnapshotSettings.OffSiteCopy>empty());
-        var every =
-                section.need("every", "6h").duration(SHORTEST, LONGEST, "a time such as 30m, 6h or 1d, from 5s to 7d");
+        var every = section.require("every", "6h")
+                .asDuration(SHORTEST, LONGEST, "a time such as 30m, 6h or 1d, from 5s to 7d");
         return new SnapshotSettings(new SnapshotSchedule(every, keep), programs, copyTo);
     }
 
     private static RetentionPolicy readKeepPolicy(YamlField field) {
         if (!field.isSection()) {
-            return RetentionPolicy.keepLast(field.number(1, MOST_KEPT));
+            return RetentionPolicy.keepLast(field.asInt(1, MOST_KEPT));
         }
-        var section = field.section(TIERS);
+        var section = field.asSection(TIERS);
         var counts = TIERS.stream()
                 .mapToInt(tier ->
-                        section.find(tier).map(at -> at.number(0, MOST_KEPT)).orElse(0))
+                        section.find(tier).map(at -> at.asInt(0, MOST_KEPT)).orElse(0))
                 .toArray();
         var keep = new RetentionPolicy(counts[0], counts[1], counts[2], counts[3], counts[4], counts[5]);
         if (keep.maxSnapshots() < 1 || keep.maxSnapshots() > MOST_KEPT) {
-            throw section.lacks("the tiers add up to " + keep.maxSnapshots() + "; keep 1 to " + MOST_KEPT
+            throw section.missingKeyError("the tiers add up to " + keep.maxSnapshots() + "; keep 1 to " + MOST_KEPT
                     + " snapshots, as in {hourly: 24, daily: 7, weekly: 4}");
         }
         return keep;
     }
 
     private static List<Path> readFolders(YamlField field) {
-        return field.items("[/opt/etcd-3.5, /opt/etcd-3.6]").stream()
+        return field.asList("[/opt/etcd-3.5, /opt/etcd-3.6]").stream()
                 .map(item -> {
-                    var folder = item.path("/opt/etcd-3.6");
+                    var folder = item.asPath("/opt/etcd-3.6");
                     if (!Files.isDirectory(folder)) {
-                        throw item.wrong(
+                        throw item.error(
                                 "there is no folder " + folder + "; name the folder that holds etcd and etcdctl");
                     }
                     return folder;
@@ -78,60 +78,62 @@ final class SnapshotsSection {
     }
 
     private static SnapshotSettings.OffSiteCopy readCopyTo(YamlField field) {
-        var section = field.section(OF_COPY);
+        var section = field.asSection(OF_COPY);
         if (section.find("folder").isPresent() == section.find("s3").isPresent()) {
-            throw section.lacks("write either folder: /mnt/backup or s3: {url: " + URL + ", ...}");
+            throw section.missingKeyError("write either folder: /mnt/backup or s3: {url: " + URL + ", ...}");
         }
         if (section.find("key-file").isEmpty() && section.find("recipients").isEmpty()) {
-            throw section.lacks("copies are always encrypted; run age-keygen -o age.key, and write key-file: age.key");
+            throw section.missingKeyError(
+                    "copies are always encrypted; run age-keygen -o age.key, and write key-file: age.key");
         }
         return new SnapshotSettings.OffSiteCopy(
                 section.find("folder")
-                        .<SnapshotSettings.Target>map(folder -> new SnapshotSettings.Folder(folder.path("/mnt/backup")))
-                        .orElseGet(() -> readS3(section.need("s3", "{url: " + URL + "}"))),
+                        .<SnapshotSettings.Target>map(
+                                folder -> new SnapshotSettings.Folder(folder.asPath("/mnt/backup")))
+                        .orElseGet(() -> readS3(section.require("s3", "{url: " + URL + "}"))),
                 section.find("key-file").map(SnapshotsSection::readKeyFile),
                 section.read("recipients", SnapshotsSection::readRecipients, List.of()));
     }
 
     private static SecretFile readKeyFile(YamlField field) {
-        var file = SecretFile.at(field, "age.key");
+        var file = SecretFile.of(field, "age.key");
         // A file that is missing or open to others is reported already.
         if (Files.isRegularFile(file.path())) {
             try {
-                var _ = file.as(text -> AgeKeys.of(text, List.of()));
+                var _ = file.readAs(text -> AgeKeys.of(text, List.of()));
             } catch (IOException _) {
-                throw field.wrong(file.path() + " holds no key of age without a passphrase; make one with age-keygen");
+                throw field.error(file.path() + " holds no key of age without a passphrase; make one with age-keygen");
             }
         }
         return file;
     }
 
     private static List<String> readRecipients(YamlField field) {
-        var keys = field.texts("[age1...]");
+        var keys = field.asTexts("[age1...]");
         try {
             var _ = AgeKeys.of("", keys);
             return keys;
         } catch (IllegalArgumentException _) {
-            throw field.wrong("not public keys of age; write what age-keygen -y prints");
+            throw field.error("not public keys of age; write what age-keygen -y prints");
         }
     }
 
     private static SnapshotSettings.S3 readS3(YamlField field) {
-        var section = field.section(OF_S3);
-        var at = section.need("url", URL);
+        var section = field.asSection(OF_S3);
+        var at = section.require("url", URL);
         var login = readLogin(section);
         var environment = new AwsEnvironment(System.getenv());
-        var isShort = at.text(URL).startsWith("s3://");
+        var isShort = at.asText(URL).startsWith("s3://");
         // A bucket with its own address and key may have nothing to do with the machine's AWS account.
         var region = section.find("region")
                 .map(named -> readWord(named, "eu-central-1"))
-                .or(() -> AWS_HOST.matcher(at.text(URL)).results().findFirst().map(host -> host.group(1)))
+                .or(() -> AWS_HOST.matcher(at.asText(URL)).results().findFirst().map(host -> host.group(1)))
                 .or(() -> environment.region().filter(_ -> isShort || login instanceof SnapshotSettings.AwsProvider))
                 .orElse("us-east-1");
-        var url = isShort ? expandS3Url(at, environment, region) : URI.create(at.url("https", "http"));
+        var url = isShort ? expandS3Url(at, environment, region) : URI.create(at.asUrl("https", "http"));
         var path = BUCKET_PATH.matcher(url.getRawPath());
         if (!path.matches() || url.getRawQuery() != null) {
-            throw at.wrong("not the address of a bucket; write " + URL + ", with letters, digits, dots and dashes");
+            throw at.error("not the address of a bucket; write " + URL + ", with letters, digits, dots and dashes");
         }
         // The signature covers the Host header, and Java leaves the usual port out of that.
         var isUsualPort = url.getPort() == (url.getScheme().equals("https") ? 443 : 80) || url.getPort() < 0;
@@ -141,22 +143,22 @@ final class SnapshotsSection {
                 path.group(2).isEmpty() ? "" : path.group(2).substring(1) + "/",
                 region,
                 login,
-                section.find("ca-file").map(file -> SecretFile.plain(file, "company-ca.pem")));
+                section.find("ca-file").map(file -> SecretFile.readableFile(file, "company-ca.pem")));
     }
 
     private static URI expandS3Url(YamlField field, AwsEnvironment environment, String region) {
-        var path = field.text(URL).substring("s3:/".length());
+        var path = field.asText(URL).substring("s3:/".length());
         if (!BUCKET_PATH.matcher(path).matches()) {
-            throw field.wrong("not the address of a bucket; write s3://BUCKET/PREFIX");
+            throw field.error("not the address of a bucket; write s3://BUCKET/PREFIX");
         }
         try {
             return environment.endpoint("s3", region).resolve(path);
         } catch (IOException e) {
-            throw field.wrong(e.getMessage() + "; correct it, or write " + URL);
+            throw field.error(e.getMessage() + "; correct it, or write " + URL);
         }
     }
 
-    private static SnapshotSettings.S3Login readLogin(Section section) {
+    private static SnapshotSettings.S3Login readLogin(YamlSection section) {
         var chosen = section.find("credentials");
         if (Stream.of("access-key-id", "secret-key-file", "session-token-file")
                 .allMatch(key -> section.find(key).isEmpty())) {
@@ -165,27 +167,27 @@ final class SnapshotsSection {
         }
         if (chosen.isPresent()) {
             throw chosen.get()
-                    .wrong("a key is named too; write either credentials, or access-key-id and secret-key-file");
+                    .error("a key is named too; write either credentials, or access-key-id and secret-key-file");
         }
         return new SnapshotSettings.AccessKey(
-                readWord(section.need("access-key-id", "AKIA..."), "AKIA..."),
-                section.secret("secret-key-file", "s3-secret"),
-                section.find("session-token-file").map(file -> SecretFile.at(file, "s3-token")));
+                readWord(section.require("access-key-id", "AKIA..."), "AKIA..."),
+                section.requireSecretFile("secret-key-file", "s3-secret"),
+                section.find("session-token-file").map(file -> SecretFile.of(file, "s3-token")));
     }
 
     private static AwsEnvironment.CredentialKind readCredentialSource(YamlField field) {
         var wanted = "environment, web-identity, container or instance-role";
         return Stream.of(AwsEnvironment.CredentialKind.values())
-                .filter(credentialKind -> credentialKind.configValue().equalsIgnoreCase(field.text(wanted)))
+                .filter(credentialKind -> credentialKind.configValue().equalsIgnoreCase(field.asText(wanted)))
                 .findFirst()
-                .orElseThrow(() -> field.wrong("not a source of credentials; write " + wanted));
+                .orElseThrow(() -> field.error("not a source of credentials; write " + wanted));
     }
 
     /// It goes into a header.
     private static String readWord(YamlField field, String example) {
-        var text = field.text(example);
+        var text = field.asText(example);
         if (!text.matches("[!-~]{1,256}")) {
-            throw field.wrong("not one word; write " + example);
+            throw field.error("not one word; write " + example);
         }
         return text;
     }

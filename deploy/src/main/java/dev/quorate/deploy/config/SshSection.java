@@ -4,10 +4,10 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.deploy.config.ClusterSettings.JumpHost;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.config.ClusterSettings.SshKeys;
-import dev.quorate.deploy.yaml.Mistakes;
+import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import dev.quorate.host.SshTunnel;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,26 +40,26 @@ final class SshSection {
     private SshSection() {}
 
     static Ssh read(YamlField field) {
-        var section = field.section(KEYS);
-        var user = field.orElse(() -> readUser(section.need("user", "core")), "core");
+        var section = field.asSection(KEYS);
+        var user = field.readOrElse(() -> readUser(section.require("user", "core")), "core");
         var port = section.read("port", SshSection::readPort, STANDARD_PORT);
         var tunnel = section.read("tunnel", SshSection::readTunnel, Optional.<SshTunnel.End>empty());
-        var mistakes = new Mistakes();
-        var keys = mistakes.read(() -> readKeys(section));
-        var knownHosts =
-                mistakes.read(() -> SecretFile.plain(section.need("known-hosts", "known_hosts"), "known_hosts"));
-        mistakes.refuse();
+        var configErrors = new ConfigErrors();
+        var keys = configErrors.tryRead(() -> readKeys(section));
+        var knownHosts = configErrors.tryRead(
+                () -> SecretFile.readableFile(section.require("known-hosts", "known_hosts"), "known_hosts"));
+        configErrors.throwIfAny();
         var direct = new Ssh(user, keys.get(), knownHosts.get(), port, Optional.empty(), List.of(), tunnel);
         var jumps = section.find("jump").map(at -> readJumps(at, direct)).orElse(List.of());
         if (jumps.isEmpty() && tunnel.equals(Optional.of(SshTunnel.End.JUMP))) {
-            throw section.need("tunnel", "jump").wrong("there is no jump host; add jump, or write host or loopback");
+            throw section.require("tunnel", "jump").error("there is no jump host; add jump, or write host or loopback");
         }
         return new Ssh(user, keys.get(), knownHosts.get(), port, Optional.empty(), jumps, tunnel);
     }
 
     /// The pinned host keys and the tunnel are always the cluster's. So are the user and the key on its jump hosts.
     static Ssh applyOverrides(Ssh standard, YamlField field) {
-        var section = field.section(OF_HOST);
+        var section = field.asSection(OF_HOST);
         return new Ssh(
                 section.read("user", SshSection::readUser, standard.user()),
                 readKeysOr(standard.keys(), section),
@@ -70,65 +70,67 @@ final class SshSection {
                 standard.tunnel());
     }
 
-    private static SshKeys readKeysOr(SshKeys standard, Section section) {
+    private static SshKeys readKeysOr(SshKeys standard, YamlSection section) {
         return Stream.of("key", "passphrase-file", "agent")
                         .anyMatch(key -> section.find(key).isPresent())
                 ? readKeys(section)
                 : standard;
     }
 
-    private static SshKeys readKeys(Section section) {
+    private static SshKeys readKeys(YamlSection section) {
         var agent = section.find("agent").flatMap(SshSection::readAgent);
-        var passphrase = section.find("passphrase-file").map(at -> SecretFile.at(at, "passphrase"));
+        var passphrase = section.find("passphrase-file").map(at -> SecretFile.of(at, "passphrase"));
         var isKeyless =
                 agent.isPresent() && passphrase.isEmpty() && section.find("key").isEmpty();
         return new SshKeys(
-                isKeyless ? Optional.empty() : Optional.of(section.secret("key", "id_ed25519")), passphrase, agent);
+                isKeyless ? Optional.empty() : Optional.of(section.requireSecretFile("key", "id_ed25519")),
+                passphrase,
+                agent);
     }
 
     /// The socket need not exist yet, because the agent may start after the bot.
     private static Optional<Path> readAgent(YamlField field) {
         var example = "true, or the path of its socket";
-        return switch (field.text(example).toLowerCase(Locale.ROOT)) {
+        return switch (field.asText(example).toLowerCase(Locale.ROOT)) {
             case "false", "no", "off" -> Optional.empty();
             case "true", "yes", "on" -> {
                 var socket = System.getenv().getOrDefault("SSH_AUTH_SOCK", "");
                 if (socket.isBlank()) {
-                    throw field.wrong("SSH_AUTH_SOCK is not set; write the path of the agent's socket");
+                    throw field.error("SSH_AUTH_SOCK is not set; write the path of the agent's socket");
                 }
                 yield Optional.of(Path.of(socket));
             }
-            default -> Optional.of(field.path(example));
+            default -> Optional.of(field.asPath(example));
         };
     }
 
     private static List<JumpHost> readJumps(YamlField field, Ssh standard) {
-        if (!field.isList() && !field.isSection() && field.text(JUMP).equalsIgnoreCase("none")) {
+        if (!field.isList() && !field.isSection() && field.asText(JUMP).equalsIgnoreCase("none")) {
             return List.of();
         }
         var jumps = new ArrayList<JumpHost>();
-        for (var item : field.isList() ? field.items("[" + JUMP + "]") : List.of(field)) {
+        for (var item : field.isList() ? field.asList("[" + JUMP + "]") : List.of(field)) {
             if (item.isSection()) {
-                jumps.add(readJump(item.section(OF_JUMP), standard));
+                jumps.add(readJump(item.asSection(OF_JUMP), standard));
             } else {
-                Stream.of(item.text(JUMP).split(",", -1))
+                Stream.of(item.asText(JUMP).split(",", -1))
                         .forEach(word -> jumps.add(readJump(item, word.strip(), standard)));
             }
         }
         if (jumps.size() > MOST_JUMPS) {
-            throw field.wrong("more than " + MOST_JUMPS + " jump hosts; name only those on one way, in its order");
+            throw field.error("more than " + MOST_JUMPS + " jump hosts; name only those on one way, in its order");
         }
         return jumps;
     }
 
-    private static JumpHost readJump(Section section, Ssh standard) {
+    private static JumpHost readJump(YamlSection section, Ssh standard) {
         return new JumpHost(
-                readAddress(section.need("host", "bastion.example.com")),
+                readAddress(section.require("host", "bastion.example.com")),
                 section.read("port", SshSection::readPort, STANDARD_PORT),
                 section.read("user", SshSection::readUser, standard.user()),
                 readKeysOr(standard.keys(), section),
                 section.find("known-hosts")
-                        .map(at -> SecretFile.plain(at, "known_hosts"))
+                        .map(at -> SecretFile.readableFile(at, "known_hosts"))
                         .orElse(standard.knownHosts()));
     }
 
@@ -137,7 +139,7 @@ final class SshSection {
         var host = parts.matches() ? Objects.requireNonNullElse(parts.group(2), parts.group(3)) : "";
         var port = host.isEmpty() || parts.group(4) == null ? STANDARD_PORT : Integer.parseInt(parts.group(4));
         if (!Address.isValid(host) || port > HIGHEST_PORT) {
-            throw field.wrong("not a jump host; write " + JUMP);
+            throw field.error("not a jump host; write " + JUMP);
         }
         return new JumpHost(
                 new Address(host),
@@ -149,32 +151,32 @@ final class SshSection {
 
     private static Optional<SshTunnel.End> readTunnel(YamlField field) {
         var wanted = "jump, host, loopback or none";
-        return switch (field.text(wanted).toLowerCase(Locale.ROOT)) {
+        return switch (field.asText(wanted).toLowerCase(Locale.ROOT)) {
             case "jump" -> Optional.of(SshTunnel.End.JUMP);
             case "host" -> Optional.of(SshTunnel.End.HOST);
             case "loopback" -> Optional.of(SshTunnel.End.LOOPBACK);
             case "none" -> Optional.empty();
-            default -> throw field.wrong("not the end of a tunnel; write " + wanted);
+            default -> throw field.error("not the end of a tunnel; write " + wanted);
         };
     }
 
     private static Address readAddress(YamlField field) {
-        var text = field.text("an IP address or a DNS name");
+        var text = field.asText("an IP address or a DNS name");
         if (!Address.isValid(text)) {
-            throw field.wrong("not a host address; write an IP address or a DNS name");
+            throw field.error("not a host address; write an IP address or a DNS name");
         }
         return new Address(text);
     }
 
     private static String readUser(YamlField field) {
-        var user = field.text("a login name such as core");
+        var user = field.asText("a login name such as core");
         if (!USER.matcher(user).matches()) {
-            throw field.wrong("not a login name; write one such as core");
+            throw field.error("not a login name; write one such as core");
         }
         return user;
     }
 
     private static int readPort(YamlField field) {
-        return field.number(1, HIGHEST_PORT);
+        return field.asInt(1, HIGHEST_PORT);
     }
 }

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
 import dev.quorate.journal.LeaseTiming;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,9 +21,9 @@ final class StoreSection {
 
     private StoreSection() {}
 
-    static StoreSettings read(Section top) {
-        var field = top.need("store", EXAMPLE);
-        var text = field.text(EXAMPLE);
+    static StoreSettings read(YamlSection top) {
+        var field = top.require("store", EXAMPLE);
+        var text = field.asText(EXAMPLE);
         if (text.startsWith("sqlite:")) {
             FOR_POSTGRESQL.forEach(key -> top.find(key).ifPresent(StoreSection::refuseForSqlite));
             return readSqlite(field, text.substring("sqlite:".length()));
@@ -31,26 +31,26 @@ final class StoreSection {
         if (text.startsWith("postgresql:")) {
             return new StoreSettings.Postgresql(
                     PostgresqlUrlParser.parse(field, text),
-                    SecretFile.at(top.need("store-password-file", "store-password"), "store-password"),
+                    SecretFile.of(top.require("store-password-file", "store-password"), "store-password"),
                     top.find("store-key-file").map(StoreSection::readKeyFile),
-                    top.read("store-folder", at -> at.path(FOLDER), Path.of(FOLDER)),
+                    top.read("store-folder", at -> at.asPath(FOLDER), Path.of(FOLDER)),
                     top.read("store-lease", StoreSection::readLease, LeaseTiming.LEASE));
         }
-        throw field.wrong("unknown kind of store; write " + EXAMPLE);
+        throw field.error("unknown kind of store; write " + EXAMPLE);
     }
 
     private static StoreSettings readSqlite(YamlField field, String path) {
         if (path.isBlank()) {
-            throw field.wrong("the file is missing; write " + EXAMPLE);
+            throw field.error("the file is missing; write " + EXAMPLE);
         }
-        return new StoreSettings.Sqlite(field.path(path, EXAMPLE));
+        return new StoreSettings.Sqlite(field.asPath(path, EXAMPLE));
     }
 
     /// Refuses a short key, because anybody who can read the database could brute-force it.
     private static SecretFile readKeyFile(YamlField field) {
-        var file = SecretFile.at(field, "store-key");
+        var file = SecretFile.of(field, "store-key");
         if (file.path().toFile().isFile() && file.path().toFile().length() < SHORTEST_KEY) {
-            throw field.wrong(file.path() + " is shorter than " + SHORTEST_KEY
+            throw field.error(file.path() + " is shorter than " + SHORTEST_KEY
                     + " characters; make one with openssl rand -hex 32, the same for each bot");
         }
         return file;
@@ -58,10 +58,10 @@ final class StoreSection {
 
     /// A slow database answer would end a shorter lease. A longer one would leave a cluster waiting for minutes.
     private static Duration readLease(YamlField field) {
-        return field.duration(SHORTEST, LONGEST, "a time from 10s to 5m");
+        return field.asDuration(SHORTEST, LONGEST, "a time from 10s to 5m");
     }
 
     private static void refuseForSqlite(YamlField field) {
-        field.note("only PostgreSQL needs it; remove the key");
+        field.recordError("only PostgreSQL needs it; remove the key");
     }
 }

@@ -4,7 +4,7 @@ import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.watch.WatchSettings;
-import dev.quorate.deploy.yaml.Mistakes;
+import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.YamlField;
 import java.util.HashMap;
 import java.util.List;
@@ -29,14 +29,16 @@ final class WatchSection {
             ConfiguredPeople people,
             boolean listens) {
         var onCall = new HashMap<ClusterName, Set<String>>();
-        Mistakes.each(field.section("one key for each cluster").values().entrySet(), cluster -> {
-            var name = new ClusterName(cluster.getKey());
-            var approvers = policy.forCluster(name).ruleFor(Risk.DESTRUCTIVE).from();
-            cluster.getValue()
-                    .find("watch")
-                    .flatMap(watch -> readOnCallGroups(watch, approvers, people))
-                    .ifPresent(groups -> onCall.put(name, groups));
-        });
+        ConfigErrors.readEach(
+                field.asSection("one key for each cluster").values().entrySet(), cluster -> {
+                    var name = new ClusterName(cluster.getKey());
+                    var approvers =
+                            policy.forCluster(name).ruleFor(Risk.DESTRUCTIVE).from();
+                    cluster.getValue()
+                            .find("watch")
+                            .flatMap(watch -> readOnCallGroups(watch, approvers, people))
+                            .ifPresent(groups -> onCall.put(name, groups));
+                });
         var watched = clusters.stream()
                 .map(ClusterSettings::inventory)
                 .filter(cluster -> listens || onCall.containsKey(cluster.name()))
@@ -46,7 +48,7 @@ final class WatchSection {
                                 .mapToInt(cluster -> cluster.endpoints().size())
                                 .sum()
                         > MOST_ENDPOINTS) {
-            throw field.wrong("one bot watches at most " + MOST_CLUSTERS + " clusters and " + MOST_ENDPOINTS
+            throw field.error("one bot watches at most " + MOST_CLUSTERS + " clusters and " + MOST_ENDPOINTS
                     + " endpoints" + (listens ? ", and with `http` it watches all" : "") + "; run another bot");
         }
         return new WatchSettings(onCall, listens, WatchSettings.EVERY);
@@ -55,20 +57,20 @@ final class WatchSection {
     private static Optional<Set<String>> readOnCallGroups(
             YamlField watch, Set<String> approvers, ConfiguredPeople people) {
         if (!watch.isSection()) {
-            return Optional.of(approvers).filter(_ -> watch.flag());
+            return Optional.of(approvers).filter(_ -> watch.asBoolean());
         }
-        return Optional.of(watch.section(List.of("call"))
+        return Optional.of(watch.asSection(List.of("call"))
                 .find("call")
-                .map(call -> call.oneOrMore("[etcd-oncall]").stream()
+                .map(call -> call.asOneOrMore("[etcd-oncall]").stream()
                         .map(group -> readKnownGroup(group, people))
                         .collect(Collectors.toSet()))
                 .orElse(approvers));
     }
 
     private static String readKnownGroup(YamlField field, ConfiguredPeople people) {
-        var group = field.text("etcd-oncall");
+        var group = field.asText("etcd-oncall");
         if (people.countInGroups(Set.of(group)) == 0) {
-            throw field.wrong("nobody is in the group " + group + ", so nobody would be called; write groups: [" + group
+            throw field.error("nobody is in the group " + group + ", so nobody would be called; write groups: [" + group
                     + "] for the people on call");
         }
         return group;

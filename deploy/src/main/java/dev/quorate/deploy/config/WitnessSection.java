@@ -20,22 +20,22 @@ final class WitnessSection {
     }
 
     private static WitnessSettings read(YamlField field, RoomsReader names) {
-        var section = field.section(List.of("rooms", "syslog"));
+        var section = field.asSection(List.of("rooms", "syslog"));
         if (section.values().isEmpty()) {
-            throw field.wrong("no witness is configured; write rooms: [\"console:audit\"] or syslog: " + EXAMPLE);
+            throw field.error("no witness is configured; write rooms: [\"console:audit\"] or syslog: " + EXAMPLE);
         }
         var syslog = section.read("syslog", at -> Optional.of(readSyslog(at)), Optional.<InetSocketAddress>empty());
         return new WitnessSettings(section.find("rooms").map(names::read).orElse(List.of()), syslog);
     }
 
     private static InetSocketAddress readSyslog(YamlField field) {
-        var match = SYSLOG.matcher(field.text(EXAMPLE));
+        var match = SYSLOG.matcher(field.asText(EXAMPLE));
         if (match.matches() && Address.isValid(match.group(1))) {
             var port = Integer.parseInt(match.group(2));
             if (port > 0 && port <= 65535) {
                 return InetSocketAddress.createUnresolved(match.group(1), port);
             }
         }
-        throw field.wrong("not HOST:PORT; write one such as " + EXAMPLE);
+        throw field.error("not HOST:PORT; write one such as " + EXAMPLE);
     }
 }

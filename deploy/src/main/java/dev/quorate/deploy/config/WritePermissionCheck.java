@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.deploy.yaml.InvalidValue;
+import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.deploy.yaml.KubeletVolume;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,13 +29,13 @@ final class WritePermissionCheck {
             check.checkFile();
             check.checkFolders();
         } catch (IOException e) {
-            throw new InvalidValue(file + ": its mode cannot be read; put it on a local file system");
+            throw new ConfigException(file + ": its mode cannot be read; put it on a local file system");
         }
     }
 
     private void checkFile() throws IOException {
         if ((readMode(file) & EVERYBODY_WRITES) != 0) {
-            throw new InvalidValue(
+            throw new ConfigException(
                     file + ": anybody can edit this file, and so make themselves an approver; run chmod o-w " + file);
         }
     }
@@ -76,7 +76,7 @@ final class WritePermissionCheck {
     private void checkFolder(Path folder) throws IOException {
         var mode = readMode(folder);
         if ((mode & EVERYBODY_WRITES) != 0 && (mode & STICKY) == 0 && !KubeletVolume.isReadOnly(folder)) {
-            throw new InvalidValue(file + ": anybody can write to the folder " + folder
+            throw new ConfigException(file + ": anybody can write to the folder " + folder
                     + ", and so replace this file and become an approver; run chmod o-w " + folder);
         }
     }

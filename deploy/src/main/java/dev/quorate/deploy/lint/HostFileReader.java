@@ -5,8 +5,8 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.deploy.check.CheckLine;
-import dev.quorate.deploy.yaml.ForeignYaml;
-import dev.quorate.deploy.yaml.SavedText;
+import dev.quorate.deploy.yaml.PasteDamage;
+import dev.quorate.deploy.yaml.ThirdPartyYamlReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -33,7 +33,7 @@ record HostFileReader(Path path) {
                 return reportUnreadable("is larger than 1 MiB", "name a file that sets up etcd");
             }
             return Files.isRegularFile(path)
-                    ? parse(SavedText.withoutByteOrderMark(readText()))
+                    ? parse(PasteDamage.withoutByteOrderMark(readText()))
                     : reportUnreadable("there is no such file", "name a file");
         } catch (CharacterCodingException e) {
             return reportUnreadable(
@@ -44,7 +44,7 @@ record HostFileReader(Path path) {
     }
 
     private ParsedHostFile parse(String text) throws IOException {
-        var pasted = SavedText.pasted(text);
+        var pasted = PasteDamage.findPasteFlaw(text);
         if (pasted.isPresent()) {
             return reportFlaw(pasted.get());
         }
@@ -81,9 +81,11 @@ record HostFileReader(Path path) {
 
     private ParsedHostFile parseYaml(String text) {
         try {
-            return parseTree(ForeignYaml.read(text, ForeignYaml.Twice.REFUSED), "YAML");
-        } catch (ForeignYaml.Malformed e) {
-            return SavedText.tab(text).map(this::reportFlaw).orElseGet(() -> reportMalformed("YAML", e.line()));
+            return parseTree(ThirdPartyYamlReader.read(text, ThirdPartyYamlReader.DuplicateKeys.REFUSED), "YAML");
+        } catch (ThirdPartyYamlReader.MalformedException e) {
+            return PasteDamage.findIndentingTab(text)
+                    .map(this::reportFlaw)
+                    .orElseGet(() -> reportMalformed("YAML", e.line()));
         }
     }
 
@@ -167,7 +169,7 @@ record HostFileReader(Path path) {
         }
     }
 
-    private ParsedHostFile reportFlaw(SavedText.Flaw flaw) {
+    private ParsedHostFile reportFlaw(PasteDamage.Flaw flaw) {
         return ParsedHostFile.failed(CheckLine.fail(path + ":" + flaw.line() + ": " + flaw.what(), flaw.instead()));
     }
 

@@ -79,7 +79,7 @@ public final class WebServer implements AutoCloseable {
 
     private static Token readToken(SecretFile file) {
         try {
-            return file.as(Token::new);
+            return file.readAs(Token::new);
         } catch (IOException e) {
             throw new StartupException(e.getMessage() + "; write it again", e);
         }

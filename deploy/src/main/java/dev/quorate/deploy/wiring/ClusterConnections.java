@@ -5,7 +5,7 @@ import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.Configuration;
-import dev.quorate.deploy.yaml.InvalidValue;
+import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.etcd.EtcdByGeneration;
 import dev.quorate.host.SshHosts;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ public final class ClusterConnections implements AutoCloseable {
                 .toList();
         var name = wanted.filter(names::contains)
                 .or(() -> names.stream().filter(wanted.get()::equalsIgnoreCase).findFirst())
-                .orElseThrow(() -> new InvalidValue(TextEscaper.escapeLine(
+                .orElseThrow(() -> new ConfigException(TextEscaper.escapeLine(
                         config + ": clusters: has no " + wanted.get() + "; write one of " + String.join(", ", names))));
         return List.of(connectedClusters.get(names.indexOf(name)));
     }

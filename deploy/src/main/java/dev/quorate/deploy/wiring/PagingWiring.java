@@ -38,7 +38,7 @@ public final class PagingWiring implements AutoCloseable {
 
     private HeartbeatUrl createHeartbeat(PagingSettings.Heartbeat settings) throws ConnectionBlocked {
         var url = settings.urlFile()
-                .<Secret>map(file -> () -> file.as(text -> text))
+                .<Secret>map(file -> () -> file.readAs(text -> text))
                 .orElse(() -> settings.url().orElseThrow().toString());
         return new HeartbeatUrl(createClient(settings.caFile()), url, settings.every());
     }
@@ -51,7 +51,7 @@ public final class PagingWiring implements AutoCloseable {
 
     private static Optional<Secret> authorizationHeader(PagingSettings.Alertmanagers settings) {
         return settings.secret()
-                .map(file -> () -> file.as(secret -> settings.username()
+                .map(file -> () -> file.readAs(secret -> settings.username()
                         .map(name -> "Basic "
                                 + Base64.getEncoder()
                                         .encodeToString((name + ":" + secret).getBytes(StandardCharsets.UTF_8)))

@@ -67,7 +67,7 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
         var recipients = to.get().recipients();
         var keyFile = to.get().keyFile();
         var keys = keyFile.isPresent()
-                ? keyFile.get().as(text -> AgeKeys.of(text, recipients))
+                ? keyFile.get().readAs(text -> AgeKeys.of(text, recipients))
                 : AgeKeys.of("", recipients);
         return Optional.of(new EncryptedStorage(createTarget(to.get().target()), keys));
     }
@@ -99,8 +99,8 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
                         "`access-key-id` and `secret-key-file`",
                         () -> new S3AccessKey(
                                 id,
-                                secret.as(SnapshotWiring::requireNotEmpty),
-                                token.isPresent() ? token.get().as(SnapshotWiring::requireNotEmpty) : ""));
+                                secret.readAs(SnapshotWiring::requireNotEmpty),
+                                token.isPresent() ? token.get().readAs(SnapshotWiring::requireNotEmpty) : ""));
             case SnapshotSettings.AwsProvider(var by) ->
                 new AwsEnvironment(System.getenv()).credentialSource(by, s3.region());
         };

@@ -15,11 +15,11 @@ public final class KubeletVolume {
     private KubeletVolume() {}
 
     /// Whether the file really lies in the current folder of such a volume.
-    static boolean holds(Path file) {
+    static boolean containsFile(Path file) {
         try {
             for (var folder = file.toRealPath().getParent(); folder != null; folder = folder.getParent()) {
                 var link = folder.resolveSibling(LINK);
-                if (isKubelets(link) && Files.isSameFile(link, folder)) {
+                if (isKubeletLink(link) && Files.isSameFile(link, folder)) {
                     return true;
                 }
             }
@@ -31,15 +31,15 @@ public final class KubeletVolume {
 
     /// Whether this is such a volume and cannot be written. A ConfigMap has mode 0777, but is mounted read-only.
     public static boolean isReadOnly(Path folder) throws IOException {
-        return isKubelets(folder.resolve(LINK)) && !Files.isWritable(folder);
+        return isKubeletLink(folder.resolve(LINK)) && !Files.isWritable(folder);
     }
 
     /// Another user's link proves nothing. A kubelet without root has the bot's own user.
-    private static boolean isKubelets(Path link) throws IOException {
+    private static boolean isKubeletLink(Path link) throws IOException {
         if (!Files.isSymbolicLink(link)) {
             return false;
         }
         var owner = Files.getAttribute(link, "unix:uid", LinkOption.NOFOLLOW_LINKS);
-        return Objects.equals(owner, 0) || Objects.equals(owner, SecretFile.ourselves());
+        return Objects.equals(owner, 0) || Objects.equals(owner, SecretFile.currentUid());
     }
 }

@@ -25,13 +25,13 @@ public record SecretFile(Path path) {
     /// Stands for a file with a mistake, until the configuration is refused.
     private static final Path NONE = Path.of("/dev/null");
 
-    public static SecretFile at(YamlField field, String example) {
-        return new SecretFile(field.orElse(() -> requirePrivate(field, readable(field, example)), NONE));
+    public static SecretFile of(YamlField field, String example) {
+        return new SecretFile(field.readOrElse(() -> requirePrivate(field, requireReadable(field, example)), NONE));
     }
 
     /// Checks that a file that is not a secret exists and is readable.
-    public static Path plain(YamlField field, String example) {
-        return field.orElse(() -> readable(field, example), NONE);
+    public static Path readableFile(YamlField field, String example) {
+        return field.readOrElse(() -> requireReadable(field, example), NONE);
     }
 
     /// Returns the secret: the file's text without surrounding whitespace.
@@ -40,7 +40,7 @@ public record SecretFile(Path path) {
     }
 
     /// Converts the secret with `form`. If that fails, the message names the file.
-    public <T> T as(Function<String, T> form) throws IOException {
+    public <T> T readAs(Function<String, T> form) throws IOException {
         try {
             return form.apply(read());
         } catch (IOException | IllegalArgumentException e) {
@@ -48,23 +48,23 @@ public record SecretFile(Path path) {
         }
     }
 
-    private static Path readable(YamlField field, String example) {
-        var path = field.path(example);
+    private static Path requireReadable(YamlField field, String example) {
+        var path = field.asPath(example);
         if (Files.notExists(path)) {
-            throw field.wrong("there is no file " + path + "; create it or name another");
+            throw field.error("there is no file " + path + "; create it or name another");
         }
         if (Files.exists(path) && !Files.isRegularFile(path)) {
-            throw field.wrong(path + " is not a file; name a file");
+            throw field.error(path + " is not a file; name a file");
         }
         if (!Files.isReadable(path)) {
-            throw field.wrong(path + " is not readable for " + ourName()
-                    + (KubeletVolume.holds(path) ? POD_ADVICE : ownerAdvice()));
+            throw field.error(path + " is not readable for " + currentUserName()
+                    + (KubeletVolume.containsFile(path) ? POD_ADVICE : ownerAdvice()));
         }
         if (path.toFile().length() == 0) {
-            throw field.wrong(path + " is empty; put the key or secret into it");
+            throw field.error(path + " is empty; put the key or secret into it");
         }
         if (path.toFile().length() > LONGEST) {
-            throw field.wrong(path + " is larger than 64 KiB; name the right file");
+            throw field.error(path + " is larger than 64 KiB; name the right file");
         }
         return path;
     }
@@ -75,35 +75,36 @@ public record SecretFile(Path path) {
         }
         try {
             var mode = (int) Files.getAttribute(path, "unix:mode");
-            if (KubeletVolume.holds(path)) {
+            if (KubeletVolume.containsFile(path)) {
                 if ((mode & OTHERS) != 0) {
-                    throw field.wrong("every user of the pod can read " + path + POD_ADVICE);
+                    throw field.error("every user of the pod can read " + path + POD_ADVICE);
                 }
                 return path;
             }
             if ((mode & GROUP_AND_OTHERS_READ) != 0) {
-                throw field.wrong("group or others can read " + path + "; run chmod 600 " + path);
+                throw field.error("group or others can read " + path + "; run chmod 600 " + path);
             }
-            if (!Objects.equals(Files.getAttribute(path, "unix:uid"), ourselves())
-                    && !(ourselves().equals(0) && Files.getOwner(path).getName().equals(SERVICE_USER))) {
-                throw field.wrong(path + " belongs to " + Files.getOwner(path).getName() + ownerAdvice());
+            if (!Objects.equals(Files.getAttribute(path, "unix:uid"), currentUid())
+                    && !(currentUid().equals(0)
+                            && Files.getOwner(path).getName().equals(SERVICE_USER))) {
+                throw field.error(path + " belongs to " + Files.getOwner(path).getName() + ownerAdvice());
             }
             return path;
         } catch (IOException e) {
-            throw field.wrong("owner and mode of " + path + " cannot be read; put it on a local file system");
+            throw field.error("owner and mode of " + path + " cannot be read; put it on a local file system");
         }
     }
 
     /// The user who checks the configuration may not be the bot's user. The secret must stay with the bot's user.
     private static String ownerAdvice() {
-        return "; run this as the bot's user, or change the file's owner if the bot runs as " + ourName();
+        return "; run this as the bot's user, or change the file's owner if the bot runs as " + currentUserName();
     }
 
-    private static String ourName() {
+    private static String currentUserName() {
         return System.getProperty("user.name");
     }
 
-    static Object ourselves() throws IOException {
+    static Object currentUid() throws IOException {
         return Files.getAttribute(Path.of("/proc/self"), "unix:uid");
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.deploy.yaml.InvalidValue;
+import dev.quorate.deploy.yaml.ConfigException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ public record ConfigurationFolder(Path folder) {
         try {
             reading.run();
             return "no complaint";
-        } catch (InvalidValue e) {
+        } catch (ConfigException e) {
             return String.join("\n", e.lines()).replace(folder + "/", "").replace(folder.toString(), "FOLDER");
         }
     }

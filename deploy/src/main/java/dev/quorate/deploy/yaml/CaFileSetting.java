@@ -5,19 +5,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// Reads `ca-file`: the authorities that a service on the web is trusted by, besides the machine's.
-public final class CaFile {
+public final class CaFileSetting {
     public static final String KEY = "ca-file";
 
-    private CaFile() {}
+    private CaFileSetting() {}
 
-    public static Optional<Path> in(Section section) {
-        return section.read(KEY, field -> Optional.of(authorities(field)), Optional.empty());
+    public static Optional<Path> read(YamlSection section) {
+        return section.read(KEY, field -> Optional.of(requireCertificates(field)), Optional.empty());
     }
 
-    private static Path authorities(YamlField field) {
-        var file = field.path("company-ca.pem");
+    private static Path requireCertificates(YamlField field) {
+        var file = field.asPath("company-ca.pem");
         if (CertificateAuthorities.readCertificates(file).isEmpty()) {
-            throw field.wrong("no certificate can be read from " + file
+            throw field.error("no certificate can be read from " + file
                     + "; name a readable PEM file with the authority's certificate");
         }
         return file;

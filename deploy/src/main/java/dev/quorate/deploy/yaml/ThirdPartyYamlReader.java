@@ -22,7 +22,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /// Reads the YAML of other programs, with the anchors and merge keys that Jackson passes over. An alias shares its
 /// anchor's node, so the tree is never larger than the text. No tag creates an object.
-public final class ForeignYaml {
+public final class ThirdPartyYamlReader {
     /// A value that Ansible's vault has encrypted becomes an object with this key, as in Ansible's own JSON.
     public static final String VAULT = "__ansible_vault";
 
@@ -31,17 +31,17 @@ public final class ForeignYaml {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /// What a key that appears twice in one mapping means.
-    public enum Twice {
+    public enum DuplicateKeys {
         REFUSED,
         LAST_WINS
     }
 
     /// The text is not YAML. It carries no word of the text, which may hold secrets.
-    public static final class Malformed extends Exception {
+    public static final class MalformedException extends Exception {
         private static final long serialVersionUID = 1;
         private final int line;
 
-        private Malformed(int line) {
+        private MalformedException(int line) {
             this.line = line;
         }
 
@@ -50,85 +50,87 @@ public final class ForeignYaml {
         }
     }
 
-    private final Twice twice;
+    private final DuplicateKeys duplicateKeys;
     private final IdentityHashMap<Node, JsonNode> converted = new IdentityHashMap<>();
     private int merged;
 
-    private ForeignYaml(Twice twice) {
-        this.twice = twice;
+    private ThirdPartyYamlReader(DuplicateKeys duplicateKeys) {
+        this.duplicateKeys = duplicateKeys;
     }
 
     /// Returns the first document, or a missing node if there is none.
-    public static JsonNode read(String text, Twice twice) throws Malformed {
+    public static JsonNode read(String text, DuplicateKeys duplicateKeys) throws MalformedException {
         var options = new LoaderOptions();
         options.setCodePointLimit(text.length() + 1);
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         options.setNestingDepthLimit(DEEPEST);
         try {
             var documents = new Yaml(options).composeAll(new StringReader(text)).iterator();
-            return documents.hasNext() ? new ForeignYaml(twice).tree(documents.next(), 0) : NODES.missingNode();
+            return documents.hasNext()
+                    ? new ThirdPartyYamlReader(duplicateKeys).convertNode(documents.next(), 0)
+                    : NODES.missingNode();
         } catch (MarkedYAMLException e) {
-            throw new Malformed(
+            throw new MalformedException(
                     e.getProblemMark() == null ? 0 : e.getProblemMark().getLine() + 1);
         } catch (YAMLException _) {
-            throw new Malformed(0);
+            throw new MalformedException(0);
         }
     }
 
     /// The depth also ends an anchor that contains itself.
-    private JsonNode tree(Node node, int depth) throws Malformed {
+    private JsonNode convertNode(Node node, int depth) throws MalformedException {
         var known = converted.get(node);
         if (known != null) {
             return known;
         }
         if (depth > DEEPEST) {
-            throw at(node);
+            throw malformedAt(node);
         }
         JsonNode made;
         if (node instanceof MappingNode mapping) {
-            made = mapping(mapping, depth);
+            made = convertMapping(mapping, depth);
         } else if (node instanceof SequenceNode sequence) {
             var items = NODES.arrayNode();
             for (var item : sequence.getValue()) {
-                items.add(tree(item, depth + 1));
+                items.add(convertNode(item, depth + 1));
             }
             made = items;
         } else {
-            made = scalar((ScalarNode) node);
+            made = convertScalar((ScalarNode) node);
         }
         converted.put(node, made);
         return made;
     }
 
     /// A mapping's own keys beat merged ones, and an earlier source beats a later one.
-    private ObjectNode mapping(MappingNode mapping, int depth) throws Malformed {
+    private ObjectNode convertMapping(MappingNode mapping, int depth) throws MalformedException {
         var object = NODES.objectNode();
         var own = NODES.objectNode();
         var keys = new HashSet<String>();
         for (var entry : mapping.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-                throw at(entry.getKeyNode());
+                throw malformedAt(entry.getKeyNode());
             }
-            var value = tree(entry.getValueNode(), depth + 1);
+            var value = convertNode(entry.getValueNode(), depth + 1);
             if (key.getTag().equals(Tag.MERGE)) {
                 for (var source : value.isArray() ? value.valueStream().toList().reversed() : List.of(value)) {
                     merged += source.size();
                     if (!(source instanceof ObjectNode more) || merged > MOST_MERGED) {
-                        throw at(key);
+                        throw malformedAt(key);
                     }
                     object.setAll(more);
                 }
-            } else if (keys.add(key.getValue()) || twice == Twice.LAST_WINS) {
+            } else if (keys.add(key.getValue()) || duplicateKeys == DuplicateKeys.LAST_WINS) {
                 own.set(key.getValue(), value);
             } else {
-                throw at(key);
+                throw malformedAt(key);
             }
         }
         object.setAll(own);
         return object;
     }
 
-    private static JsonNode scalar(ScalarNode scalar) {
+    private static JsonNode convertScalar(ScalarNode scalar) {
         var text = scalar.getValue();
         var tag = scalar.getTag();
         if (tag.equals(Tag.NULL)) {
@@ -150,7 +152,7 @@ public final class ForeignYaml {
         return tag.getValue().startsWith("!vault") ? NODES.objectNode().put(VAULT, "") : NODES.textNode(text);
     }
 
-    private static Malformed at(Node node) {
-        return new Malformed(node.getStartMark().getLine() + 1);
+    private static MalformedException malformedAt(Node node) {
+        return new MalformedException(node.getStartMark().getLine() + 1);
     }
 }

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /// A YAML value with its line number. Scalars stay text, because an 18-digit ID is not a number.
-sealed interface Node {
+sealed interface YamlNode {
     int line();
 
     /// `blank` is true if nothing was written after the colon.
-    record Scalar(int line, String text, boolean blank) implements Node {}
+    record Scalar(int line, String text, boolean blank) implements YamlNode {}
 
-    record Items(int line, List<Node> nodes) implements Node {
-        public Items {
+    record Sequence(int line, List<YamlNode> nodes) implements YamlNode {
+        public Sequence {
             nodes = List.copyOf(nodes);
         }
     }
 
     /// Keys in the order of the file.
-    record Keys(int line, SequencedMap<String, Key> keys) implements Node {
-        public Keys {
+    record Mapping(int line, SequencedMap<String, MappingEntry> keys) implements YamlNode {
+        public Mapping {
             keys = new LinkedHashMap<>(keys);
         }
     }
@@ -27,8 +27,8 @@ sealed interface Node {
     /// Holds the key's own line, because its value may start further down.
     ///
     /// - `inherited`: whether it was written under `defaults`
-    record Key(int line, Node value, boolean inherited) {
-        Key(int line, Node value) {
+    record MappingEntry(int line, YamlNode value, boolean inherited) {
+        MappingEntry(int line, YamlNode value) {
             this(line, value, false);
         }
     }

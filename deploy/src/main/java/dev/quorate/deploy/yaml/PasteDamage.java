@@ -5,12 +5,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// Detects the damage that editors, wikis and chats do to a copied file.
-public final class SavedText {
+public final class PasteDamage {
     private static final Pattern FENCE = Pattern.compile("(?m)^```[\\w-]*+[ \\t]*+$");
     private static final Pattern TAB = Pattern.compile("^ *+\\t\\s*+[^#]");
     private static final Pattern NO_BREAK = Pattern.compile("^[ -]*+(?:[\\w.\"-]++: *+)?[\\u00a0\\u202f]");
 
-    private SavedText() {}
+    private PasteDamage() {}
 
     /// `instead` says what to write.
     public record Flaw(int line, String what, String instead) {}
@@ -20,17 +20,18 @@ public final class SavedText {
     }
 
     /// Finds a Markdown fence, or a no-break space where YAML needs a space. Either may parse with a wrong meaning.
-    public static Optional<Flaw> pasted(String text) {
-        return first(text, FENCE, "a Markdown code fence", "remove the lines that begin with ```")
-                .or(() -> first(text, NO_BREAK, "a no-break space, as copied from a web page", "write a normal space"));
+    public static Optional<Flaw> findPasteFlaw(String text) {
+        return findFirstMatch(text, FENCE, "a Markdown code fence", "remove the lines that begin with ```")
+                .or(() -> findFirstMatch(
+                        text, NO_BREAK, "a no-break space, as copied from a web page", "write a normal space"));
     }
 
     /// Finds a tab in the indentation of a text that did not parse as YAML.
-    public static Optional<Flaw> tab(String text) {
-        return first(text, TAB, "a tab in the indentation", "indent with spaces");
+    public static Optional<Flaw> findIndentingTab(String text) {
+        return findFirstMatch(text, TAB, "a tab in the indentation", "indent with spaces");
     }
 
-    private static Optional<Flaw> first(String text, Pattern flaw, String what, String instead) {
+    private static Optional<Flaw> findFirstMatch(String text, Pattern flaw, String what, String instead) {
         var lines = text.lines().toList();
         return IntStream.range(0, lines.size())
                 .filter(at -> flaw.matcher(lines.get(at)).find())

@@ -10,98 +10,98 @@ import java.util.LinkedHashMap;
 
 /// Parses a YAML text into nodes with line numbers. Allows one document, at most 20 levels, and no anchors, aliases or
 /// tags: they are hard to read at a glance, and a few bytes of them can expand to gigabytes.
-final class YamlText {
+final class ConfigYamlParser {
     private static final int DEEPEST = 20;
 
     private final String name;
     private final YAMLParser parser;
 
-    private YamlText(String name, String text) throws IOException {
+    private ConfigYamlParser(String name, String text) throws IOException {
         this.name = name;
         this.parser = new YAMLFactory().createParser(text);
     }
 
     /// `name` is the file's name in error messages.
-    static Node read(String name, String text) {
+    static YamlNode parse(String name, String text) {
         refuseControlCharacters(name, text);
-        SavedText.pasted(text).ifPresent(flaw -> {
-            throw new InvalidValue(name + ":" + flaw.line() + ": " + flaw.what() + "; " + flaw.instead());
+        PasteDamage.findPasteFlaw(text).ifPresent(flaw -> {
+            throw new ConfigException(name + ":" + flaw.line() + ": " + flaw.what() + "; " + flaw.instead());
         });
         try {
-            return new YamlText(name, text).document();
+            return new ConfigYamlParser(name, text).readDocument();
         } catch (JacksonException malformed) {
-            throw malformed(name, text, malformed);
+            throw syntaxError(name, text, malformed);
         } catch (IOException impossible) {
             throw new IllegalStateException("reading a text needs no I/O", impossible);
         }
     }
 
-    private Node document() throws IOException {
+    private YamlNode readDocument() throws IOException {
         if (parser.nextToken() == null) {
-            throw new InvalidValue(
+            throw new ConfigException(
                     name + ": is empty; run `quorate init`, or write at least store, clusters, people and chats");
         }
-        var root = node(1);
+        var root = readNode(1);
         if (parser.nextToken() != null) {
-            throw wrong("a second YAML document begins here; merge it into the first");
+            throw error("a second YAML document begins here; merge it into the first");
         }
         return root;
     }
 
-    private Node node(int depth) throws IOException {
+    private YamlNode readNode(int depth) throws IOException {
         refuseReferences();
         if (depth > DEEPEST) {
-            throw wrong("more than " + DEEPEST + " levels deep; check the indentation and the brackets");
+            throw error("more than " + DEEPEST + " levels deep; check the indentation and the brackets");
         }
         return switch (parser.currentToken()) {
-            case START_OBJECT -> keys(depth);
-            case START_ARRAY -> items(depth);
-            case VALUE_NULL -> new Node.Scalar(line(), "", true);
-            default -> new Node.Scalar(line(), parser.getText(), false);
+            case START_OBJECT -> readMapping(depth);
+            case START_ARRAY -> readSequence(depth);
+            case VALUE_NULL -> new YamlNode.Scalar(currentLine(), "", true);
+            default -> new YamlNode.Scalar(currentLine(), parser.getText(), false);
         };
     }
 
-    private Node keys(int depth) throws IOException {
-        var line = line();
-        var keys = new LinkedHashMap<String, Node.Key>();
+    private YamlNode readMapping(int depth) throws IOException {
+        var line = currentLine();
+        var keys = new LinkedHashMap<String, YamlNode.MappingEntry>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             refuseReferences();
             var key = parser.currentName();
-            var keyLine = line();
+            var keyLine = currentLine();
             var first = keys.get(key);
             if (first != null) {
-                throw wrong("the key " + key + " is here twice, first in line " + first.line() + "; keep one");
+                throw error("the key " + key + " is here twice, first in line " + first.line() + "; keep one");
             }
             parser.nextToken();
-            keys.put(key, new Node.Key(keyLine, node(depth + 1)));
+            keys.put(key, new YamlNode.MappingEntry(keyLine, readNode(depth + 1)));
         }
-        return new Node.Keys(line, keys);
+        return new YamlNode.Mapping(line, keys);
     }
 
-    private Node items(int depth) throws IOException {
-        var line = line();
-        var nodes = new ArrayList<Node>();
+    private YamlNode readSequence(int depth) throws IOException {
+        var line = currentLine();
+        var nodes = new ArrayList<YamlNode>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            nodes.add(node(depth + 1));
+            nodes.add(readNode(depth + 1));
         }
-        return new Node.Items(line, nodes);
+        return new YamlNode.Sequence(line, nodes);
     }
 
     private void refuseReferences() throws IOException {
         if (parser.isCurrentAlias() || parser.getObjectId() != null) {
-            throw wrong("anchors (&) and aliases (*) are not supported; write the value out, in quotes if it begins"
+            throw error("anchors (&) and aliases (*) are not supported; write the value out, in quotes if it begins"
                     + " with & or *");
         }
         if (parser.getTypeId() != null) {
-            throw wrong("tags (!) are not supported; write the plain value, in quotes if it begins with !");
+            throw error("tags (!) are not supported; write the plain value, in quotes if it begins with !");
         }
     }
 
-    private InvalidValue wrong(String what) {
-        return new InvalidValue(name + ":" + line() + ": " + what);
+    private ConfigException error(String what) {
+        return new ConfigException(name + ":" + currentLine() + ": " + what);
     }
 
-    private int line() {
+    private int currentLine() {
         return parser.currentTokenLocation().getLineNr();
     }
 
@@ -112,30 +112,30 @@ final class YamlText {
             if (c == '\n') {
                 line++;
             } else if (Character.isISOControl(c) && c != '\t' && c != '\r') {
-                throw new InvalidValue(
+                throw new ConfigException(
                         name + ":" + line + ": a control character, " + Character.getName(c) + "; remove it");
             }
         }
     }
 
     /// Reports the line, the column and the usual causes, which help more than SnakeYAML's tokens and block ends.
-    private static InvalidValue malformed(String name, String text, JacksonException malformed) {
+    private static ConfigException syntaxError(String name, String text, JacksonException malformed) {
         var where = malformed.getLocation();
         if (where == null) {
-            return new InvalidValue(name + ": not YAML; check brackets, quotes and indentation");
+            return new ConfigException(name + ": not YAML; check brackets, quotes and indentation");
         }
         var line = Math.max(1, where.getLineNr());
-        var tab = lineWithTab(text, line);
+        var tab = findLineWithTab(text, line);
         if (tab > 0) {
-            return new InvalidValue(name + ":" + tab + ":1: a tab in the indentation; indent with spaces");
+            return new ConfigException(name + ":" + tab + ":1: a tab in the indentation; indent with spaces");
         }
-        return new InvalidValue(name + ":" + line + ":" + Math.max(1, where.getColumnNr())
+        return new ConfigException(name + ":" + line + ":" + Math.max(1, where.getColumnNr())
                 + ": invalid YAML; check this line and those above for indentation, a space after each colon,"
                 + " and closing quotes");
     }
 
     /// Returns the line with a tab, or zero if there is none. The parser stops at a tab or shortly before it.
-    private static int lineWithTab(String text, int near) {
+    private static int findLineWithTab(String text, int near) {
         var lines = text.lines().toList();
         for (var line = near; line <= Math.min(near + 1, lines.size()); line++) {
             if (lines.get(line - 1).stripTrailing().matches(" *\t.*")) {

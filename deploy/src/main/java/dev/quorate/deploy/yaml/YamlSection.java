@@ -6,7 +6,7 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 
 /// Keys and their values, below one field of the file.
-public record Section(YamlField self, SequencedMap<String, YamlField> values, boolean hasUnknownKey) {
+public record YamlSection(YamlField self, SequencedMap<String, YamlField> values, boolean hasUnknownKey) {
     public Optional<YamlField> find(String key) {
         return Optional.ofNullable(values.get(key));
     }
@@ -15,27 +15,28 @@ public record Section(YamlField self, SequencedMap<String, YamlField> values, bo
     /// `standard`.
     public <T> T read(String key, Function<YamlField, T> reader, T standard) {
         return find(key)
-                .map(field -> field.orElse(() -> reader.apply(field), standard))
+                .map(field -> field.readOrElse(() -> reader.apply(field), standard))
                 .orElse(standard);
     }
 
     /// Returns the value, or throws an error with an example of it.
-    public YamlField need(String key, String example) {
-        return find(key).orElseThrow(() -> lacks("the key " + key + " is missing; write " + key + ": " + example));
+    public YamlField require(String key, String example) {
+        return find(key)
+                .orElseThrow(() -> missingKeyError("the key " + key + " is missing; write " + key + ": " + example));
     }
 
     /// Says nothing if the section has an unknown key. That is probably the missing one, and is already reported.
-    public InvalidValue lacks(String what) {
-        return hasUnknownKey ? new InvalidValue(List.of()) : self.wrong(what);
+    public ConfigException missingKeyError(String what) {
+        return hasUnknownKey ? new ConfigException(List.of()) : self.error(what);
     }
 
     /// Returns the secret file that a required key names.
-    public SecretFile secret(String key, String example) {
-        return SecretFile.at(need(key, example), example);
+    public SecretFile requireSecretFile(String key, String example) {
+        return SecretFile.of(require(key, example), example);
     }
 
     /// The address of an API, with a slash at its end.
-    public Optional<String> base(String key) {
-        return find(key).map(field -> field.url("https", "http")).map(url -> url.endsWith("/") ? url : url + "/");
+    public Optional<String> findBaseUrl(String key) {
+        return find(key).map(field -> field.asUrl("https", "http")).map(url -> url.endsWith("/") ? url : url + "/");
     }
 }

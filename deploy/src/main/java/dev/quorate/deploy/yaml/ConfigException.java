@@ -3,16 +3,16 @@ package dev.quorate.deploy.yaml;
 import java.util.List;
 
 /// Ends the reading of a part of a file. Each line is one mistake, with what to write instead.
-public final class InvalidValue extends RuntimeException {
+public final class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final String[] lines;
 
-    public InvalidValue(String what) {
+    public ConfigException(String what) {
         this(List.of(what));
     }
 
-    public InvalidValue(List<String> lines) {
+    public ConfigException(List<String> lines) {
         super(String.join("\n", lines));
         this.lines = lines.toArray(String[]::new);
     }
