@@ -13,6 +13,15 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.etcd.connection.AuthTokens;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.GrpcDialer;
+import dev.quorate.etcd.connection.NoAnswerCause;
+import dev.quorate.etcd.connection.TlsContextCache;
+import dev.quorate.etcd.snapshot.SnapshotChecksum;
+import dev.quorate.etcd.snapshot.SnapshotDirectory;
+import dev.quorate.etcd.snapshot.SnapshotLoginCheck;
+import dev.quorate.etcd.snapshot.SnapshotSaver;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,106 +31,118 @@ import java.util.Set;
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every observation and call has a connection of its
 /// own. Only polls reuse theirs.
 final class GrpcEtcd implements EtcdPort, AutoCloseable {
-    private final CallThreads calling;
-    private final Dialer dialer;
-    private final Look look;
-    private final HashCall hashCall;
-    private final RootCheck rootCheck;
-    private final VitalsCall vitalsCall;
-    private final Calls calls;
+    private final DeadlineExecutor executor;
+    private final GrpcDialer dialer;
+    private final GrpcMemberObserver observer;
+    private final KvHashReader hashCall;
+    private final RootRoleCheck rootCheck;
+    private final EndpointVitalsReader vitalsCall;
+    private final MutatingCalls calls;
     private final SnapshotDirectory snapshotDirectory;
-    private final Logins logins;
-    private final SnapshotLogins snapshotLogins;
+    private final AuthTokens authTokens;
+    private final SnapshotLoginCheck snapshotLogins;
 
     GrpcEtcd(EtcdAccess access, Clock clock) {
-        calling = new CallThreads("etcd-", clock);
-        var trust = new Trust(access.tls());
-        dialer = new Dialer(trust, access.tunnel(), calling.threads(), access.loops());
+        executor = new DeadlineExecutor("etcd-", clock);
+        var contextCache = new TlsContextCache(access.tls());
+        dialer = new GrpcDialer(contextCache, access.tunnel(), executor.threads(), access.loops());
         snapshotDirectory = new SnapshotDirectory(access.snapshotDirectory());
-        snapshotLogins = new SnapshotLogins(access);
-        logins = new Logins(access.login(), dialer, calling.threads());
-        look = new Look(dialer, logins, new PublicStatus(trust, access.tunnel(), calling.threads()));
-        hashCall = new HashCall(logins);
+        snapshotLogins = new SnapshotLoginCheck(access);
+        authTokens = new AuthTokens(access.login(), dialer, executor.threads());
+        observer = new GrpcMemberObserver(
+                dialer, authTokens, new AnonymousStatusReader(contextCache, access.tunnel(), executor.threads()));
+        hashCall = new KvHashReader(authTokens);
 
-        rootCheck = new RootCheck(logins);
-        vitalsCall = new VitalsCall(
-                access, trust, rootCheck, new ContentsCall(dialer, logins, access.snapshotDirectory()), calling, clock);
-        calls = new Calls(dialer, logins, new SnapshotSaver(snapshotDirectory, dialer, clock));
+        rootCheck = new RootRoleCheck(authTokens);
+        vitalsCall = new EndpointVitalsReader(
+                access,
+                contextCache,
+                rootCheck,
+                new ContentsReader(dialer, authTokens, access.snapshotDirectory()),
+                executor,
+                clock);
+        calls = new MutatingCalls(dialer, authTokens, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
 
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
-        return calling.look(
-                endpoint, deadline, () -> look.at(endpoint, deadline), e -> SilenceCause.of(e, endpoint, deadline));
+        return executor.observe(
+                endpoint,
+                deadline,
+                () -> observer.observe(endpoint, deadline),
+                e -> NoAnswerCause.of(e, endpoint, deadline));
     }
 
     @Override
     public EndpointView poll(Url endpoint, Duration deadline) {
-        return calling.look(
+        return executor.observe(
                 endpoint,
                 deadline,
-                () -> look.briefly(endpoint, deadline),
-                e -> SilenceCause.of(e, endpoint, deadline));
+                () -> observer.poll(endpoint, deadline),
+                e -> NoAnswerCause.of(e, endpoint, deadline));
     }
 
     @Override
     public void onDisconnect(Runnable listener) {
-        look.onDisconnect(listener);
+        observer.onDisconnect(listener);
     }
 
     @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return calling.within(deadline, () -> hashCall.at(endpoint, revision, deadline))
-                .orElseGet(() -> new DataHash.Failed(SilenceCause.late(deadline).clause()));
+        return executor.runWithin(deadline, () -> hashCall.readHash(endpoint, revision, deadline))
+                .orElseGet(() ->
+                        new DataHash.Failed(NoAnswerCause.timeout(deadline).clause()));
     }
 
     @Override
     public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return calling.within(deadline, () -> new History(logins).has(change, endpoint, deadline))
+        return executor.runWithin(
+                        deadline, () -> new KeyHistoryCheck(authTokens).findChange(change, endpoint, deadline))
                 .orElse(Shared.UNKNOWN);
     }
 
     @Override
     public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
-        return calling.within(deadline, () -> new StoredList(logins).at(endpoint, deadline))
+        return executor.runWithin(deadline, () -> new StoredMembersReader(authTokens).readMembers(endpoint, deadline))
                 .orElseGet(() ->
-                        new StoredMembers.Unread(SilenceCause.late(deadline).clause()));
+                        new StoredMembers.Unread(NoAnswerCause.timeout(deadline).clause()));
     }
 
     @Override
     public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
-        return calling.within(deadline, () -> rootCheck.of(endpoint, deadline)).orElse(RootCheck.UNANSWERED);
+        return executor.runWithin(deadline, () -> rootCheck.check(endpoint, deadline))
+                .orElse(RootRoleCheck.UNANSWERED);
     }
 
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return vitalsCall.at(endpoint, parts, deadline);
+        return vitalsCall.readVitals(endpoint, parts, deadline);
     }
 
     @Override
     public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
-        return calls.make(call, via, deadline, TransferListener.TO_THE_END);
+        return calls.execute(call, via, deadline, TransferListener.TO_THE_END);
     }
 
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
-        return calls.make(call, via, still, transfer);
+        return calls.execute(call, via, still, transfer);
     }
 
     @Override
     public boolean isIntact(Snapshot snapshot) {
-        return Checksum.ofFile(Path.of(snapshot.path())).equals(Optional.of(snapshot.sha256()));
+        return SnapshotChecksum.ofFile(Path.of(snapshot.path())).equals(Optional.of(snapshot.sha256()));
     }
 
     @Override
     public List<Snapshot> snapshots() {
-        return snapshotLogins.added(snapshotDirectory.snapshots(), logins.hasToken());
+        return snapshotLogins.addLoginResults(snapshotDirectory.snapshots(), authTokens.hasToken());
     }
 
     @Override
     public void close() {
-        calling.close();
-        look.close();
+        executor.close();
+        observer.close();
         dialer.close();
     }
 }

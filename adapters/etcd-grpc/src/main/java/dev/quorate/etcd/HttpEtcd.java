@@ -14,6 +14,10 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.SshTunnelPort;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdHttpConnection;
+import dev.quorate.etcd.connection.NoAnswerCause;
+import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -25,52 +29,53 @@ import java.util.Set;
 final class HttpEtcd implements EtcdPort, AutoCloseable {
     private final Clock clock;
     private final Optional<EtcdAccess.Login> login;
-    private final Trust trust;
+    private final TlsContextCache contextCache;
     private final Optional<SshTunnelPort> tunnel;
-    private final CallThreads calling;
+    private final DeadlineExecutor executor;
 
     HttpEtcd(EtcdAccess access, Clock clock) {
         this.clock = clock;
         login = access.login();
         tunnel = access.tunnel();
-        trust = new Trust(access.tls());
-        calling = new CallThreads("etcd-v2-", clock);
+        contextCache = new TlsContextCache(access.tls());
+        executor = new DeadlineExecutor("etcd-v2-", clock);
     }
 
     /// Returns the endpoint's version. Empty if no etcd reports one in time.
-    Optional<ReportedVersion> version(Url endpoint, Duration deadline) {
-        return calling.within(deadline, () -> {
-                    try (var line = line(endpoint, deadline)) {
-                        return ReportedVersion.of(line.get("/version"));
-                    } catch (IOException | Trust.Unusable e) {
+    Optional<ReportedVersion> readVersion(Url endpoint, Duration deadline) {
+        return executor.runWithin(deadline, () -> {
+                    try (var http = connect(endpoint, deadline)) {
+                        return ReportedVersion.parse(http.get("/version"));
+                    } catch (IOException | TlsContextCache.UnusableFilesException e) {
                         return Optional.<ReportedVersion>empty();
                     }
                 })
-                .flatMap(said -> said);
+                .flatMap(reported -> reported);
     }
 
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
-        CallThreads.StatusReader reader = () -> {
-            try (var line = line(endpoint, deadline)) {
-                return new HttpLook(line, clock, deadline).seen();
+        DeadlineExecutor.StatusReader reader = () -> {
+            try (var http = connect(endpoint, deadline)) {
+                return new V2MemberObserver(http, clock, deadline).observe();
             }
         };
-        return calling.look(endpoint, deadline, reader, e -> SilenceCause.overHttp(e, deadline));
+        return executor.observe(endpoint, deadline, reader, e -> NoAnswerCause.ofHttpFailure(e, deadline));
     }
 
     /// Hashes the member's current data, because the v2 API cannot read past revisions.
     @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return calling.within(deadline, () -> {
-                    try (var line = line(endpoint, deadline)) {
-                        return HttpKeys.hash(line, revision);
-                    } catch (IOException | Trust.Unusable e) {
+        return executor.runWithin(deadline, () -> {
+                    try (var http = connect(endpoint, deadline)) {
+                        return V2KeyHasher.hash(http, revision);
+                    } catch (IOException | TlsContextCache.UnusableFilesException e) {
                         return new DataHash.Failed(
-                                SilenceCause.overHttp(e, deadline).clause());
+                                NoAnswerCause.ofHttpFailure(e, deadline).clause());
                     }
                 })
-                .orElseGet(() -> new DataHash.Failed(SilenceCause.late(deadline).clause()));
+                .orElseGet(() ->
+                        new DataHash.Failed(NoAnswerCause.timeout(deadline).clause()));
     }
 
     /// Always unknown, because only etcd 3 has a database.
@@ -82,20 +87,21 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     @Override
     public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return switch (call) {
-            case EtcdCall.Remove(var member) -> sent(call, "DELETE", "/v2/members/" + member.hex(), "", via, deadline);
+            case EtcdCall.Remove(var member) ->
+                sendChange(call, "DELETE", "/v2/members/" + member.hex(), "", via, deadline);
             case EtcdCall.Add(var peerUrl, var learner) ->
                 learner
-                        ? HttpReplies.foreign(via, "no learners")
-                        : sent(call, "POST", "/v2/members", body(peerUrl), via, deadline);
+                        ? V2Outcomes.refuseUnsupported(via, "no learners")
+                        : sendChange(call, "POST", "/v2/members", peerUrlsJson(peerUrl), via, deadline);
             case EtcdCall.Update(var member, var peerUrl) ->
-                sent(call, "PUT", "/v2/members/" + member.hex(), body(peerUrl), via, deadline);
-            case EtcdCall.TryWrite _ -> HttpReplies.foreign(via, "no leases");
-            case EtcdCall.Promote _ -> HttpReplies.foreign(via, "no learners");
-            case EtcdCall.MoveLeader _ -> HttpReplies.foreign(via, "no leadership transfer");
-            case EtcdCall.Compact _, EtcdCall.Defragment _ -> HttpReplies.foreign(via, "no database file");
+                sendChange(call, "PUT", "/v2/members/" + member.hex(), peerUrlsJson(peerUrl), via, deadline);
+            case EtcdCall.TryWrite _ -> V2Outcomes.refuseUnsupported(via, "no leases");
+            case EtcdCall.Promote _ -> V2Outcomes.refuseUnsupported(via, "no learners");
+            case EtcdCall.MoveLeader _ -> V2Outcomes.refuseUnsupported(via, "no leadership transfer");
+            case EtcdCall.Compact _, EtcdCall.Defragment _ -> V2Outcomes.refuseUnsupported(via, "no database file");
             case EtcdCall.DisarmCorrupt _, EtcdCall.DisarmAlarms _, EtcdCall.DisarmNoSpace _ ->
-                HttpReplies.foreign(via, "no alarms");
-            case EtcdCall.Save _ -> HttpReplies.foreign(via, "no snapshots");
+                V2Outcomes.refuseUnsupported(via, "no alarms");
+            case EtcdCall.Save _ -> V2Outcomes.refuseUnsupported(via, "no snapshots");
         };
     }
 
@@ -114,7 +120,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
         return new Probe.Result.Untried("this API has no way to ask");
     }
 
-    /// Metrics and certificates do not depend on the API, so [EtcdByGeneration] never asks here.
+    /// Metrics and certificates do not depend on the API, so [EtcdApiRouter] never asks here.
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         return Vitals.NONE;
@@ -139,27 +145,27 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public void close() {
-        calling.close();
+        executor.close();
     }
 
-    private CallOutcome sent(EtcdCall call, String method, String path, String body, Url via, Duration deadline) {
-        return calling.within(deadline, () -> {
-                    try (var line = line(via, deadline)) {
-                        return HttpReplies.of(line.send(method, path, body), call);
+    private CallOutcome sendChange(EtcdCall call, String method, String path, String body, Url via, Duration deadline) {
+        return executor.runWithin(deadline, () -> {
+                    try (var http = connect(via, deadline)) {
+                        return V2Outcomes.of(http.send(method, path, body), call);
                     } catch (IOException e) {
-                        return HttpReplies.broken(e, via, deadline);
-                    } catch (Trust.Unusable e) {
-                        return Replies.notSent(e, via, deadline);
+                        return V2Outcomes.fromException(e, via, deadline);
+                    } catch (TlsContextCache.UnusableFilesException e) {
+                        return GrpcOutcomes.notSent(e, via, deadline);
                     }
                 })
-                .orElseGet(() -> Replies.late(deadline));
+                .orElseGet(() -> GrpcOutcomes.timedOut(deadline));
     }
 
-    private HttpConnection line(Url endpoint, Duration deadline) {
-        return HttpConnection.to(endpoint, trust, tunnel, login, calling.threads(), deadline);
+    private EtcdHttpConnection connect(Url endpoint, Duration deadline) {
+        return EtcdHttpConnection.open(endpoint, contextCache, tunnel, login, executor.threads(), deadline);
     }
 
-    private static String body(Url peerUrl) {
+    private static String peerUrlsJson(Url peerUrl) {
         return "{\"peerURLs\":[\"" + peerUrl + "\"]}";
     }
 }

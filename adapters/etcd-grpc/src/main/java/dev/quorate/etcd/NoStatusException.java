@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.etcd.connection.NoAnswerCause;
 import java.io.IOException;
 
 /// Something answers at an endpoint, but does not give a member's status. The message is a clause for people.
@@ -14,7 +15,7 @@ final class NoStatusException extends IOException {
         this.kind = kind;
     }
 
-    SilenceCause why() {
-        return new SilenceCause(kind, String.valueOf(getMessage()));
+    NoAnswerCause why() {
+        return new NoAnswerCause(kind, String.valueOf(getMessage()));
     }
 }

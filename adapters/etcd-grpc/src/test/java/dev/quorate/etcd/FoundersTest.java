@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
+import dev.quorate.etcd.connection.EtcdAccess;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;

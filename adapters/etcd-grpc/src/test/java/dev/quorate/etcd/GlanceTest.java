@@ -10,6 +10,8 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -30,7 +32,7 @@ final class GlanceTest {
 
     private final Semaphore disconnects = new Semaphore(0);
     private RealCluster cluster;
-    private EtcdByGeneration etcd;
+    private EtcdApiRouter etcd;
     private Url member;
 
     @BeforeEach
@@ -41,10 +43,14 @@ final class GlanceTest {
         cluster.endpoints().forEach(Listening::await);
     }
 
-    private EtcdByGeneration connect(Optional<EtcdAccess.Login> login, Optional<SshTunnelPort> tunnel) {
-        var made = new EtcdByGeneration(
+    private EtcdApiRouter connect(Optional<EtcdAccess.Login> login, Optional<SshTunnelPort> tunnel) {
+        var made = new EtcdApiRouter(
                 new EtcdAccess(
-                        Optional.empty(), login, cluster.directory().resolve("snapshots"), new EventLoops(), tunnel),
+                        Optional.empty(),
+                        login,
+                        cluster.directory().resolve("snapshots"),
+                        new SharedEventLoops(),
+                        tunnel),
                 new WallClock());
         made.onDisconnect(disconnects::release);
         return made;

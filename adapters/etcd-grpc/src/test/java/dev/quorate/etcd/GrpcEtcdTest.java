@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
+import dev.quorate.etcd.connection.EtcdAccess;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.CompactOption;

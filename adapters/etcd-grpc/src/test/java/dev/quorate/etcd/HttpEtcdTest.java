@@ -11,6 +11,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
+import dev.quorate.etcd.connection.EtcdAccess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -14,6 +14,9 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.GrpcDeadlines;
+import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +92,7 @@ final class LoginInRepairTest {
         first = cluster.endpoints().getFirst();
         var etcd = bot(tls(made, "root"), Optional.empty());
         until(etcd, first, LoginInRepairTest::isCurrent);
-        Users.require(first, new Trust(tls(made, "root")));
+        Users.require(first, new TlsContextCache(tls(made, "root")));
 
         assertThat(etcd.probeAdminRights(first, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
         assertThat(etcd.call(new EtcdCall.Save("by-name.db"), first, Await.DEADLINE))
@@ -140,8 +143,8 @@ final class LoginInRepairTest {
         var real = until(bot(), first, LoginInRepairTest::isCurrent).status();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             RawGrpc.to(first, channel -> {
-                var told = new PublicStatus(new Trust(Optional.empty()), Optional.empty(), threads)
-                        .of(channel, first, Waits.deadline(Await.DEADLINE))
+                var told = new AnonymousStatusReader(new TlsContextCache(Optional.empty()), Optional.empty(), threads)
+                        .readStatus(channel, first, GrpcDeadlines.after(Await.DEADLINE))
                         .orElseThrow();
                 assertThat(told)
                         .usingRecursiveComparison()

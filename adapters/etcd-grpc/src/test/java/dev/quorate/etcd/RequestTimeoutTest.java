@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
+import dev.quorate.etcd.connection.EtcdAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -10,6 +10,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.SnapshotReader.TransferListener;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
+import dev.quorate.etcd.connection.EtcdAccess;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.io.IOException;

@@ -14,6 +14,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
+import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -228,7 +229,7 @@ final class TlsTest {
         var access = new EtcdAccess(tls(ours.ca(), ours), Optional.empty(), home.resolve("snapshots"));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var front = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                var etcd = new EtcdByGeneration(access, clock)) {
+                var etcd = new EtcdApiRouter(access, clock)) {
             var _ = threads.submit(() -> refuseOnceThenRelay(front, threads));
             assertThat(etcd.observe(new Url("https", "127.0.0.1", front.getLocalPort()), Await.DEADLINE))
                     .isInstanceOf(EndpointView.Answered.class);

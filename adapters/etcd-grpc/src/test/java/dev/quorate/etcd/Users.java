@@ -2,6 +2,9 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.GrpcDeadlines;
+import dev.quorate.etcd.connection.TlsContextCache;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthRoleAddRequest;
@@ -21,9 +24,9 @@ final class Users {
         RawGrpc.to(endpoint, channel -> require(channel));
     }
 
-    static void require(Url endpoint, Trust trust) {
+    static void require(Url endpoint, TlsContextCache contextCache) {
         var channel = NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
-                .sslContext(trust.context())
+                .sslContext(contextCache.context())
                 .build();
         try {
             require(channel);
@@ -33,7 +36,7 @@ final class Users {
     }
 
     private static void require(Channel channel) {
-        var auth = AuthGrpc.newBlockingStub(channel).withDeadline(Waits.deadline(Await.DEADLINE));
+        var auth = AuthGrpc.newBlockingStub(channel).withDeadline(GrpcDeadlines.after(Await.DEADLINE));
         add(auth, ROOT, "root");
         add(auth, GUEST, "nothing");
         auth.authEnable(AuthEnableRequest.getDefaultInstance());

@@ -35,7 +35,7 @@ import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.wiring.RedactingEtcd;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.deploy.yaml.ConfigException;
-import dev.quorate.etcd.EtcdByGeneration;
+import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -92,7 +92,7 @@ record StandaloneQuestion(
     }
 
     private int run(ClusterDiscovery.FoundCluster found) throws InterruptedException {
-        try (var etcd = new EtcdByGeneration(found.access(), clock)) {
+        try (var etcd = new EtcdApiRouter(found.access(), clock)) {
             return answerForClusters(List.of(new ConnectedCluster(
                     new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
                     new RedactingEtcd(new StallAwareEtcdPort(etcd, clock), new Redactor()),

@@ -10,9 +10,9 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.etcd.EtcdAccess;
-import dev.quorate.etcd.EtcdByGeneration;
-import dev.quorate.etcd.EventLoops;
+import dev.quorate.etcd.EtcdApiRouter;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,12 +142,12 @@ public final class ClusterDiscovery {
     /// The folder is a dummy, because discovery saves no snapshot.
     private static EtcdAccess newAccess(
             Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login, Optional<SshTunnelPort> way) {
-        return new EtcdAccess(tls, login, Path.of("/nonexistent"), new EventLoops(), way);
+        return new EtcdAccess(tls, login, Path.of("/nonexistent"), new SharedEventLoops(), way);
     }
 
     private EndpointView queryEndpoint(Url url, EtcdAccess access) {
         try (var _ = dialog.showProgress("asking " + url);
-                var etcd = new EtcdByGeneration(access, clock)) {
+                var etcd = new EtcdApiRouter(access, clock)) {
             return new StallAwareEtcdPort(etcd, clock)
                     .observe(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
         }

@@ -6,7 +6,7 @@ import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.yaml.ConfigException;
-import dev.quorate.etcd.EtcdByGeneration;
+import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.host.SshHosts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /// Connections to all clusters for a command that only reads. They are closed when it is done.
 public final class ClusterConnections implements AutoCloseable {
-    private final List<EtcdByGeneration> etcds = new ArrayList<>();
+    private final List<EtcdApiRouter> etcds = new ArrayList<>();
     private final List<SshHosts> hosts = new ArrayList<>();
     private final List<ConnectedCluster> connectedClusters;
 
@@ -57,6 +57,6 @@ public final class ClusterConnections implements AutoCloseable {
     @Override
     public void close() {
         hosts.forEach(SshHosts::close);
-        etcds.forEach(EtcdByGeneration::close);
+        etcds.forEach(EtcdApiRouter::close);
     }
 }

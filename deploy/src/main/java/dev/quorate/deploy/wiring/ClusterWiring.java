@@ -11,9 +11,9 @@ import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.config.ClusterSettings.Tls;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.etcd.EtcdAccess;
-import dev.quorate.etcd.EtcdByGeneration;
-import dev.quorate.etcd.EventLoops;
+import dev.quorate.etcd.EtcdApiRouter;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.host.SharedSsh;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshTunnel;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /// Creates the connections to a cluster from its configuration, without opening them. `folder` is the bot's own, where
 /// snapshots are saved. All output from etcd and hosts passes through `redaction`.
-public record ClusterWiring(Path folder, Clock clock, Redactor redaction, EventLoops loops, SharedSsh shared)
+public record ClusterWiring(Path folder, Clock clock, Redactor redaction, SharedEventLoops loops, SharedSsh shared)
         implements ClusterConnector {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterWiring.class);
 
@@ -36,7 +36,7 @@ public record ClusterWiring(Path folder, Clock clock, Redactor redaction, EventL
         redaction.addSecrets(BotSecrets.readAll(configuration));
         LogRedactor.install(redaction);
         return new ClusterWiring(
-                configuration.store().folder(), clock, redaction, new EventLoops(), new SharedSsh(clock));
+                configuration.store().folder(), clock, redaction, new SharedEventLoops(), new SharedSsh(clock));
     }
 
     @Override
@@ -55,14 +55,14 @@ public record ClusterWiring(Path folder, Clock clock, Redactor redaction, EventL
                 .orElseGet(() -> new ClusterConnector.OpenPorts(redacted, new HostsWithoutSsh(clock), List.of(etcd)));
     }
 
-    EtcdByGeneration createEtcdClient(ClusterSettings cluster) {
+    EtcdApiRouter createEtcdClient(ClusterSettings cluster) {
         var access = new EtcdAccess(
                 cluster.tls().map(ClusterWiring::toTls),
                 cluster.auth().map(this::toLogin),
                 SnapshotWiring.snapshotFolder(folder, cluster),
                 loops,
                 createTunnel(cluster));
-        return new EtcdByGeneration(access, clock);
+        return new EtcdApiRouter(access, clock);
     }
 
     SshHosts createSshHosts(ClusterSettings cluster, Ssh ssh) {

@@ -8,7 +8,7 @@ import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.SnapshotSettings;
-import dev.quorate.etcd.SnapshotDirectory;
+import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.snapshot.AgeKeys;
 import dev.quorate.snapshot.AwsEnvironment;
 import dev.quorate.snapshot.CredentialSource;

@@ -12,7 +12,7 @@ import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.etcd.EventLoops;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.host.SharedSsh;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class BotTest {
                         temporary,
                         new SystemClock(),
                         new Redactor(),
-                        new EventLoops(),
+                        new SharedEventLoops(),
                         new SharedSsh(new SystemClock())),
                 new SystemClock());
         bot.start(() -> {});

@@ -16,9 +16,9 @@ import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.core.testing.Await;
-import dev.quorate.etcd.EtcdAccess;
-import dev.quorate.etcd.EtcdByGeneration;
-import dev.quorate.etcd.SnapshotDirectory;
+import dev.quorate.etcd.EtcdApiRouter;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.snapshot.AgeKeys;
 import dev.quorate.snapshot.EncryptedStorage;
 import dev.quorate.snapshot.EtcdPrograms;
@@ -56,7 +56,7 @@ abstract class KeeperStories {
     Optional<Disk.Space> disk = Optional.empty();
     AgeKeys keys;
     OneEtcd etcd;
-    EtcdByGeneration port;
+    EtcdApiRouter port;
     SnapshotDirectory folder;
     SnapshotScheduler snapshotScheduler;
     Runnable round;
@@ -86,7 +86,7 @@ abstract class KeeperStories {
 
     private void bot(String store) {
         folder = new SnapshotDirectory(home.resolve(store));
-        port = new EtcdByGeneration(new EtcdAccess(Optional.empty(), Optional.empty(), folder.path()), clock);
+        port = new EtcdApiRouter(new EtcdAccess(Optional.empty(), Optional.empty(), folder.path()), clock);
         snapshotScheduler = new SnapshotScheduler(
                 List.of(new SnapshotPorts(
                         PROD,

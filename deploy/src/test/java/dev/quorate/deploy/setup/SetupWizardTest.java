@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.etcd.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -1,0 +1,107 @@
+package dev.quorate.etcd;
+
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.port.Clock;
+import dev.quorate.etcd.connection.BotCertificateFiles;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdHttpConnection;
+import dev.quorate.etcd.connection.GrpcDeadlines;
+import dev.quorate.etcd.connection.PortProbe;
+import dev.quorate.etcd.connection.TlsContextCache;
+import io.grpc.Deadline;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+
+/// Reads the parts of an endpoint's vitals side by side, each over a connection of its own.
+record EndpointVitalsReader(
+        EtcdAccess access,
+        TlsContextCache trust,
+        RootRoleCheck rootCheck,
+        ContentsReader contents,
+        DeadlineExecutor executor,
+        Clock clock) {
+
+    Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration within) {
+        var deadline = GrpcDeadlines.after(within);
+        var counts = parts.contains(Vitals.Part.KEY_HISTORY);
+        var metrics = startIfWanted(counts || parts.contains(Vitals.Part.METRICS), () -> readMetrics(endpoint, within));
+        var keys =
+                startIfWanted(counts, () -> contents.readKeyHistory(endpoint, awaitMetrics(metrics, within), deadline));
+        var gateway = startIfWanted(parts.contains(Vitals.Part.GATEWAY), () -> hasGateway(endpoint, within));
+        var denial = startIfWanted(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.findDenial(endpoint, within));
+        var kubernetes =
+                startIfWanted(parts.contains(Vitals.Part.KUBERNETES), () -> contents.hasKubernetes(endpoint, within));
+        var usage = startIfWanted(
+                parts.contains(Vitals.Part.USAGE),
+                () -> Optional.of(contents.readUsage(endpoint, within.minus(within.dividedBy(20)))));
+        var own = BotCertificateFiles.read(access);
+        var shakes = parts.contains(Vitals.Part.HANDSHAKE);
+        var port = startIfWanted(shakes || parts.contains(Vitals.Part.CONNECTION), () -> {
+            // It ends a little earlier, to hand over what it has seen until then.
+            var probe = new PortProbe(endpoint, access.tunnel(), GrpcDeadlines.shorten(deadline, within.dividedBy(10)));
+            return Optional.of(shakes ? probe.tryHandshake(own) : probe.tryConnect());
+        });
+        var history = awaitPart(keys, deadline);
+        return new Vitals(
+                        own.credentials(),
+                        awaitPart(port, deadline).orElseGet(Contact.Untried::new),
+                        awaitPart(denial, deadline),
+                        awaitPart(metrics, deadline).stream().toList())
+                .holding(new Contents(awaitPart(kubernetes, deadline), awaitPart(usage, deadline), history))
+                .withGateway(awaitPart(gateway, deadline));
+    }
+
+    /// Waits at most half of the time for the metrics, and leaves the rest to the key search.
+    private static Optional<Metrics> awaitMetrics(Future<Optional<Metrics>> metrics, Duration within) {
+        try {
+            return GrpcDeadlines.await(metrics, GrpcDeadlines.after(within.dividedBy(2)));
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// etcd asks for no login here.
+    private Optional<Metrics> readMetrics(Url endpoint, Duration within) throws InterruptedException {
+        try (var http = EtcdHttpConnection.open(
+                endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within)) {
+            var text = http.getLarge("/metrics").body();
+            return Metrics.parse(clock.now(), text);
+        } catch (IOException | TlsContextCache.UnusableFilesException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Asks what Patroni asks first. A gateway that wants a login is there too.
+    private Optional<Boolean> hasGateway(Url endpoint, Duration within) throws InterruptedException {
+        try (var http = EtcdHttpConnection.open(
+                endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within)) {
+            return Optional.of(
+                    http.send("POST", "/v3/cluster/member/list", "{}").status() != 404);
+        } catch (IOException | TlsContextCache.UnusableFilesException _) {
+            return Optional.empty();
+        }
+    }
+
+    private <T> Future<Optional<T>> startIfWanted(boolean wanted, Callable<Optional<T>> part) {
+        return executor.threads().submit(() -> wanted ? part.call() : Optional.<T>empty());
+    }
+
+    private static <T> Optional<T> awaitPart(Future<Optional<T>> part, Deadline deadline) {
+        try {
+            return GrpcDeadlines.await(part, deadline);
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
+        } finally {
+            part.cancel(true);
+        }
+    }
+}

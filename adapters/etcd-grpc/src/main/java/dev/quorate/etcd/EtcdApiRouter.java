@@ -1,0 +1,193 @@
+package dev.quorate.etcd;
+
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.SshTunnelPort;
+import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.GrpcDeadlines;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/// One cluster's etcd, using the right API for each member: gRPC, or the v2 API if `/version` shows that the member
+/// has no other. Thread-safe.
+///
+/// Members that answer gRPC are never asked for `/version`. A member's API is remembered until it changes, as it does
+/// in an upgrade.
+public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
+    /// Asking for a member's generation may take a quarter of a call's deadline. Earlier observations have nearly
+    /// always found it already.
+    private static final int SHARE = 4;
+
+    private final GrpcEtcd grpc;
+    private final HttpEtcd http;
+    private final Optional<SshTunnelPort> tunnel;
+    private final Map<Url, Generation> known = new ConcurrentHashMap<>();
+
+    public EtcdApiRouter(EtcdAccess access, Clock clock) {
+        grpc = new GrpcEtcd(access, clock);
+        http = new HttpEtcd(access, clock);
+        tunnel = access.tunnel();
+    }
+
+    @Override
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        return observeWith(endpoint, deadline, port -> port.observe(endpoint, deadline));
+    }
+
+    private EndpointView observeWith(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> first) {
+        tunnel.ifPresent(way -> way.awaitLogins(endpoint));
+        return blameTunnelIfDown(endpoint, observeInKnownApi(endpoint, deadline, first));
+    }
+
+    /// A missing answer counts against the member only if the tunnel to it works.
+    private EndpointView blameTunnelIfDown(Url endpoint, EndpointView view) {
+        return view instanceof EndpointView.Silent(_, var evidence, var kind, _)
+                        && (kind == Silence.TIMEOUT || kind == Silence.TLS || kind == Silence.OTHER)
+                ? tunnel.flatMap(way -> way.findFailure(endpoint))
+                        .<EndpointView>map(why -> new EndpointView.Silent(endpoint, evidence, Silence.TUNNEL, why))
+                        .orElse(view)
+                : view;
+    }
+
+    /// Uses the API that the endpoint spoke last. Only an answer that does not fit makes it ask again, because
+    /// a silent endpoint would use up the whole deadline.
+    private EndpointView observeInKnownApi(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> first) {
+        var time = GrpcDeadlines.after(deadline);
+        var before = known.getOrDefault(endpoint, Generation.V3);
+        var view = first.apply(clientFor(before));
+        if (view instanceof EndpointView.Answered) {
+            known.putIfAbsent(endpoint, before);
+        }
+        if (!mayBeWrongApi(view, before)) {
+            return view;
+        }
+        // If `/version` answers, a handshake has just worked. The one before may have tried to resume a bad session.
+        var handshakeFailed = view instanceof EndpointView.Silent silent && silent.kind() == Silence.TLS;
+        return detectGeneration(endpoint, GrpcDeadlines.remaining(time).dividedBy(2))
+                .filter(now -> now != before || handshakeFailed)
+                .map(now -> clientFor(now).observe(endpoint, GrpcDeadlines.remaining(time)))
+                .orElse(view);
+    }
+
+    @Override
+    public EndpointView poll(Url endpoint, Duration deadline) {
+        if (known.get(endpoint) != Generation.V3) {
+            return observeWith(endpoint, deadline, port -> port.poll(endpoint, deadline));
+        }
+        var time = GrpcDeadlines.after(deadline);
+        var view = grpc.poll(endpoint, deadline);
+        return mayBeWrongApi(view, Generation.V3)
+                ? observe(endpoint, GrpcDeadlines.remaining(time))
+                : blameTunnelIfDown(endpoint, view);
+    }
+
+    @Override
+    public void onDisconnect(Runnable listener) {
+        grpc.onDisconnect(listener);
+    }
+
+    @Override
+    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        var time = GrpcDeadlines.after(deadline);
+        return clientFor(findGeneration(endpoint, deadline)).hash(endpoint, revision, GrpcDeadlines.remaining(time));
+    }
+
+    @Override
+    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
+        var time = GrpcDeadlines.after(deadline);
+        return clientFor(findGeneration(endpoint, deadline)).hasChange(change, endpoint, GrpcDeadlines.remaining(time));
+    }
+
+    @Override
+    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
+        var time = GrpcDeadlines.after(deadline);
+        return clientFor(findGeneration(endpoint, deadline)).readStoredMembers(endpoint, GrpcDeadlines.remaining(time));
+    }
+
+    @Override
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
+        var time = GrpcDeadlines.after(deadline);
+        return clientFor(findGeneration(endpoint, deadline)).probeAdminRights(endpoint, GrpcDeadlines.remaining(time));
+    }
+
+    @Override
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return grpc.readVitals(endpoint, parts, deadline);
+    }
+
+    @Override
+    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
+        var time = GrpcDeadlines.after(deadline);
+        return clientFor(findGeneration(via, deadline)).call(call, via, GrpcDeadlines.remaining(time));
+    }
+
+    @Override
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
+        return clientFor(findGeneration(via, still)).save(call, via, still, transfer);
+    }
+
+    @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return grpc.isIntact(snapshot);
+    }
+
+    @Override
+    public List<Snapshot> snapshots() {
+        return grpc.snapshots();
+    }
+
+    @Override
+    public void close() {
+        grpc.close();
+        http.close();
+        tunnel.ifPresent(SshTunnelPort::close);
+    }
+
+    private Generation findGeneration(Url endpoint, Duration deadline) {
+        return Optional.ofNullable(known.get(endpoint))
+                .or(() -> detectGeneration(endpoint, deadline.dividedBy(SHARE)))
+                .orElse(Generation.V3);
+    }
+
+    private EtcdPort clientFor(Generation generation) {
+        return switch (generation) {
+            case V2 -> http;
+            case V3 -> grpc;
+        };
+    }
+
+    /// Checks whether the wrong API may have been used. That shows as a broken connection, a failed handshake or an
+    /// odd answer. An upgraded member may still serve the v2 API, and reports its new version there.
+    private static boolean mayBeWrongApi(EndpointView view, Generation asked) {
+        return switch (view) {
+            case EndpointView.Answered answered -> answered.status().version().generation() != asked;
+            case EndpointView.Silent silent -> silent.kind() == Silence.TLS || silent.kind() == Silence.OTHER;
+        };
+    }
+
+    /// Asks `/version` for the generation and remembers it. Empty if no etcd answers in time.
+    private Optional<Generation> detectGeneration(Url endpoint, Duration within) {
+        var spoken =
+                http.readVersion(endpoint, within).map(said -> said.speaksV2Only() ? Generation.V2 : Generation.V3);
+        spoken.ifPresent(generation -> known.put(endpoint, generation));
+        return spoken;
+    }
+}

@@ -1,0 +1,301 @@
+package dev.quorate.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.quorate.core.cluster.EndpointView.Current;
+import dev.quorate.core.cluster.EndpointView.NotCurrent;
+import dev.quorate.core.cluster.EndpointView.Reading;
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.EndpointView.Status;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.etcd.connection.AuthTokens;
+import dev.quorate.etcd.connection.CallFailure;
+import dev.quorate.etcd.connection.ChannelPool;
+import dev.quorate.etcd.connection.GrpcDeadlines;
+import dev.quorate.etcd.connection.GrpcDialer;
+import dev.quorate.etcd.connection.PooledChannel;
+import io.etcd.jetcd.api.AlarmResponse;
+import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.MemberListRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
+import io.grpc.Channel;
+import io.grpc.Deadline;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/// Observes one member, over a connection of its own: Status, a linearizable read, then the list and the alarms. Raw
+/// stubs: jetcd's client opens another channel for Status, cannot ask for a linearizable list and knows no CORRUPT.
+final class GrpcMemberObserver {
+    private static final String NO_LEADER = "it has no leader";
+
+    /// Time reserved for fetching the member's own list if the linearizable read times out.
+    private static final Duration LOCAL_LIST_TIME = Duration.ofMillis(300);
+
+    /// Time reserved for what a member tells without a login.
+    private static final Duration WITHOUT_LOGIN = Duration.ofMillis(700);
+    /// A member that has a quorum reads from it in less.
+    private static final Duration QUORUM_READ = Duration.ofMillis(200);
+
+    /// A connection that has timed out gets a third of the next poll to show that it lives.
+    private static final int SHARE_AFTER_TIMEOUT = 3;
+
+    private final GrpcDialer dialer;
+    private final AuthTokens authTokens;
+    private final AnonymousStatusReader statusReader;
+    private final ChannelPool pool = new ChannelPool();
+    private volatile Runnable onDisconnect = () -> {};
+
+    GrpcMemberObserver(GrpcDialer dialer, AuthTokens authTokens, AnonymousStatusReader statusReader) {
+        this.dialer = dialer;
+        this.authTokens = authTokens;
+        this.statusReader = statusReader;
+    }
+
+    /// What a member has answered. If Status fails, the observer throws instead.
+    record Observation(Status status, Reading reading) {}
+
+    Observation observe(Url endpoint, Duration within) throws NoStatusException {
+        var deadline = GrpcDeadlines.after(within);
+        try {
+            return observeOnce(endpoint, deadline, within);
+        } catch (StatusRuntimeException e) {
+            // A token can expire between two calls.
+            if (authTokens.isConfigured() && CallFailure.of(e).needsNewToken()) {
+                return observeOnce(endpoint, deadline, within);
+            }
+            throw e;
+        }
+    }
+
+    /// Reuses the pooled connection. If that turns out to be broken, a new one gets the rest of the time.
+    Observation poll(Url endpoint, Duration within) throws NoStatusException {
+        var deadline = GrpcDeadlines.after(within);
+        var old = pool.take(endpoint);
+        var usable = old.filter(connection -> connection.isUsable(within.dividedBy(SHARE_AFTER_TIMEOUT)));
+        if (usable.isEmpty()) {
+            old.ifPresent(PooledChannel::close);
+        }
+        try {
+            return pollPooled(usable.orElseGet(() -> dial(endpoint, within)), endpoint, deadline, within);
+        } catch (StatusRuntimeException e) {
+            if (!isTimeout(e)
+                    && !deadline.isExpired()
+                    && (usable.isPresent() || CallFailure.of(e).needsNewToken())) {
+                return pollPooled(dial(endpoint, within), endpoint, deadline, within);
+            }
+            throw e;
+        }
+    }
+
+    void onDisconnect(Runnable listener) {
+        onDisconnect = listener;
+    }
+
+    /// Its callbacks do not block, and the last one comes when our own threads have ended.
+    private PooledChannel dial(Url endpoint, Duration within) {
+        return new PooledChannel(
+                dialer.channelBuilder(endpoint, within).directExecutor().build(), () -> onDisconnect.run());
+    }
+
+    /// Keeps the connection after a timeout, even amid its handshake: a new one would add to the load that may have
+    /// caused the timeout.
+    private Observation pollPooled(PooledChannel connection, Url endpoint, Deadline deadline, Duration within)
+            throws NoStatusException {
+        try {
+            return pollOnce(connection, endpoint, deadline, within);
+        } catch (StatusRuntimeException e) {
+            if (isTimeout(e)) {
+                connection.recordTimeout();
+            } else {
+                connection.close();
+            }
+            throw e;
+        } finally {
+            pool.release(endpoint, connection);
+        }
+    }
+
+    /// [DeadlineExecutor] interrupts an observation that is too late to notice its own deadline.
+    private static boolean isTimeout(StatusRuntimeException thrown) {
+        return CallFailure.of(thrown).code() == io.grpc.Status.Code.DEADLINE_EXCEEDED
+                || Thread.currentThread().isInterrupted();
+    }
+
+    /// Unlike a full observation, it does not wait for an election to end.
+    private Observation pollOnce(PooledChannel connection, Url endpoint, Deadline deadline, Duration within)
+            throws NoStatusException {
+        try {
+            var line = connection.authenticate(
+                    () -> authTokens.authenticate(connection.channel(), endpoint, deadline, WITHOUT_LOGIN));
+            var answer = requestStatus(line, deadline);
+            var status = toStatus(answer);
+            var reading = status.leader().isNobody() && !status.learner()
+                    ? new NotCurrent(NO_LEADER, readLocalMembers(line, deadline))
+                    : readFromQuorum(line, deadline, status, within, answer.getErrorsCount() > 0);
+            if (reading instanceof Current) {
+                connection.recordRead();
+            }
+            return new Observation(status, reading);
+        } catch (AuthTokens.NoTokenException noToken) {
+            return observeWithoutLogin(connection.channel(), endpoint, deadline, within, noToken);
+        }
+    }
+
+    void close() {
+        pool.close();
+    }
+
+    private Observation observeOnce(Url endpoint, Deadline deadline, Duration within) throws NoStatusException {
+        var channel = dialer.openChannel(endpoint, within);
+        try {
+            var line = authTokens.authenticate(channel, endpoint, deadline, WITHOUT_LOGIN);
+            var status = readStatus(line, deadline);
+            return new Observation(status, readFromQuorum(line, deadline, status, within, true));
+        } catch (AuthTokens.NoTokenException noToken) {
+            return observeWithoutLogin(channel, endpoint, deadline, within, noToken);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    /// A member that cannot log us in is not down. Older releases tell their status to anybody, and so does every
+    /// release if authentication is off or our certificate names a user.
+    private Observation observeWithoutLogin(
+            Channel channel, Url endpoint, Deadline deadline, Duration within, AuthTokens.NoTokenException noToken)
+            throws NoStatusException {
+        if (CallFailure.of(noToken).code() == io.grpc.Status.Code.DEADLINE_EXCEEDED && hasQuorum(channel, deadline)) {
+            throw new NoStatusException(Silence.DENIED, "it has a quorum, but has not answered my login yet");
+        }
+        var why = explainFailedRead(noToken, within);
+        try {
+            return new Observation(
+                    readStatus(channel, deadline), new NotCurrent(why, readLocalMembers(channel, deadline)));
+        } catch (StatusRuntimeException e) {
+            if (!CallFailure.of(e).isDenial()) {
+                throw e;
+            }
+        }
+        var status = statusReader
+                .readStatus(channel, endpoint, deadline)
+                .orElseThrow(() -> new NoStatusException(Silence.OTHER, "etcd runs, but cannot log me in: " + why));
+        return new Observation(status, new NotCurrent(why));
+    }
+
+    /// etcd asks the quorum first and checks permissions afterwards, so a denied read proves a quorum too.
+    private static boolean hasQuorum(Channel channel, Deadline deadline) {
+        try {
+            readRevision(channel, deadline.minimum(GrpcDeadlines.after(QUORUM_READ)));
+            return true;
+        } catch (StatusRuntimeException e) {
+            return CallFailure.of(e).isDenial();
+        }
+    }
+
+    private static Status readStatus(Channel line, Deadline deadline) {
+        return toStatus(requestStatus(line, deadline));
+    }
+
+    private static StatusResponse requestStatus(Channel line, Deadline deadline) {
+        return MaintenanceGrpc.newBlockingStub(line).withDeadline(deadline).status(StatusRequest.getDefaultInstance());
+    }
+
+    private static Status toStatus(StatusResponse answer) {
+        return GrpcMessages.toStatus(answer)
+                .orElseThrow(() -> io.grpc.Status.UNIMPLEMENTED
+                        .withDescription("version " + answer.getVersion())
+                        .asRuntimeException());
+    }
+
+    /// Listing alarms is an entry in the log, which every member syncs. A status without errors shows that there are
+    /// none.
+    private static Reading readFromQuorum(
+            Channel line, Deadline deadline, Status status, Duration within, boolean listsAlarms) {
+        if (status.learner()) {
+            return new NotCurrent("it is a learner");
+        }
+        try {
+            return readCurrentState(line, GrpcDeadlines.shorten(deadline, LOCAL_LIST_TIME), listsAlarms);
+        } catch (StatusRuntimeException e) {
+            return new NotCurrent(explainFailedRead(e, within), readLocalMembers(line, deadline));
+        }
+    }
+
+    /// Fetches the list after the read has returned, so that it is at least as new. Listing alarms goes through Raft
+    /// anyway, so it need not wait for the read.
+    private static Reading readCurrentState(Channel line, Deadline deadline, boolean listsAlarms) {
+        Future<AlarmResponse> alarming = listsAlarms
+                ? MaintenanceGrpc.newFutureStub(line).withDeadline(deadline).alarm(GrpcMessages.listAlarmsRequest())
+                : CompletableFuture.completedFuture(AlarmResponse.getDefaultInstance());
+        var revision = readRevision(line, deadline);
+        var members =
+                ClusterGrpc.newBlockingStub(line).withDeadline(deadline).memberList(GrpcMessages.memberListRequest());
+        var alarms = GrpcDeadlines.await(alarming, deadline);
+        return GrpcMessages.toMembers(members)
+                .<Reading>map(list -> new Current(revision, list, GrpcMessages.toAlarms(alarms)))
+                .orElseGet(() -> new NotCurrent("it lists a member whose peer URL I cannot read"));
+    }
+
+    /// Returns the member list that this member has applied locally, which may be stale.
+    private static List<Member> readLocalMembers(Channel line, Deadline deadline) {
+        try {
+            return GrpcMessages.toMembers(ClusterGrpc.newBlockingStub(line)
+                            .withDeadline(deadline)
+                            .memberList(MemberListRequest.getDefaultInstance()))
+                    .orElse(List.of());
+        } catch (StatusRuntimeException _) {
+            return List.of();
+        }
+    }
+
+    private static long readRevision(Channel line, Deadline deadline) {
+        return KVGrpc.newBlockingStub(line)
+                .withDeadline(deadline)
+                .range(RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(AuthTokens.PROBE_KEY))
+                        .setKeysOnly(true)
+                        .build())
+                .getHeader()
+                .getRevision();
+    }
+
+    /// Explains a failed read. Rethrows a denial or a broken connection, because neither is a reading.
+    private static String explainFailedRead(StatusRuntimeException thrown, Duration within) {
+        var failure = CallFailure.of(thrown);
+        if (failure.isDenial() || failure.findCause(IOException.class).isPresent()) {
+            throw thrown;
+        }
+        return switch (failure.code()) {
+            case DEADLINE_EXCEEDED -> "it cannot read from a quorum within " + within.toMillis() + " ms";
+            case RESOURCE_EXHAUSTED -> "it has too many requests to answer a read";
+            case DATA_LOSS -> "it holds corrupt data";
+            case UNAVAILABLE, FAILED_PRECONDITION -> explainUnavailable(failure);
+            case OK,
+                    CANCELLED,
+                    UNKNOWN,
+                    INVALID_ARGUMENT,
+                    NOT_FOUND,
+                    ALREADY_EXISTS,
+                    PERMISSION_DENIED,
+                    ABORTED,
+                    OUT_OF_RANGE,
+                    UNIMPLEMENTED,
+                    INTERNAL,
+                    UNAUTHENTICATED -> "it answers a read with " + failure.code();
+        };
+    }
+
+    private static String explainUnavailable(CallFailure failure) {
+        if (failure.isFromLearner()) {
+            return "it is a learner";
+        }
+        return failure.mentions("no leader") ? NO_LEADER : "it cannot read from a quorum now";
+    }
+}

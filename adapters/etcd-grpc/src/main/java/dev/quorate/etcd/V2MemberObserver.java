@@ -1,0 +1,145 @@
+package dev.quorate.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.EndpointView.Current;
+import dev.quorate.core.cluster.EndpointView.NotCurrent;
+import dev.quorate.core.cluster.EndpointView.Reading;
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.EndpointView.Status;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Clock;
+import dev.quorate.etcd.connection.AuthTokens;
+import dev.quorate.etcd.connection.EtcdHttpConnection;
+import dev.quorate.etcd.connection.EtcdHttpResponse;
+import java.io.IOException;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Observes one member over the v2 API: its identity, the leader, a quorum read, and then its member list. A quorum
+/// read goes through the member's log, so the list is at least as new. `/health` reports less and takes a quarter of
+/// a second (etcd 2, etcdserver/etcdhttp/client.go).
+record V2MemberObserver(EtcdHttpConnection line, Clock clock, Duration within) {
+    private static final String PROBE = "/v2/keys/" + AuthTokens.PROBE_KEY + "?quorum=true";
+    /// Time reserved for fetching the member's own list if the quorum read times out.
+    private static final Duration LOCAL_LIST_TIME = Duration.ofMillis(300);
+
+    private static final String STATISTICS = "/v2/stats/self";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    /// Enough pauses to cover the second for which etcd counts an entry as sent or received, plus one.
+    private static final int MAX_POLLS = 21;
+
+    GrpcMemberObserver.Observation observe() throws IOException, InterruptedException {
+        var said =
+                ReportedVersion.parse(line.get("/version")).orElseThrow(() -> notAMember("tells no version of etcd"));
+        if (line.get("/v2/config/local/proxy").isSuccess()) {
+            throw new NoStatusException(Silence.OTHER, "a proxy answers there, not a member");
+        }
+        var id = MemberId.parse(readStatistics().json().path("id").asText())
+                .orElseThrow(() -> notAMember("does not say which member it is"));
+        var store = requireAccess(line.send("HEAD", "/v2/keys/", ""));
+        var index = store.numberHeader("X-Raft-Index").orElseThrow(() -> notAMember("answers without an index"));
+        var status = new Status(
+                store.clusterId(),
+                id,
+                said.server(),
+                readLeader(),
+                store.numberHeader("X-Raft-Term").orElse(0),
+                index,
+                index,
+                0,
+                0,
+                false,
+                store.numberHeader("X-Etcd-Index").orElse(0));
+        return new GrpcMemberObserver.Observation(status, readFromQuorum());
+    }
+
+    /// Retries while the statistics are empty. A member that sent or received exactly one entry in the last second
+    /// divides by a zero interval, cannot write that rate as JSON, and returns nothing (etcd,
+    /// etcdserver/stats/queue.go).
+    private EtcdHttpResponse readStatistics() throws IOException, InterruptedException {
+        var answer = line.get(STATISTICS);
+        for (var poll = 0;
+                poll < MAX_POLLS && answer.isSuccess() && answer.body().isEmpty();
+                poll++) {
+            clock.pause(POLL_INTERVAL);
+            answer = line.get(STATISTICS);
+        }
+        return answer;
+    }
+
+    /// Returns the leader that raft currently knows. The leader in the statistics can be stale.
+    private MemberId readLeader() throws IOException, InterruptedException {
+        var answer = line.get("/v2/members/leader");
+        return Optional.of(answer)
+                .filter(EtcdHttpResponse::isSuccess)
+                .flatMap(found -> MemberId.parse(found.json().path("id").asText()))
+                .orElse(MemberId.NOBODY);
+    }
+
+    private Reading readFromQuorum() throws IOException, InterruptedException {
+        try {
+            return readCurrentMembers(line.get(PROBE, LOCAL_LIST_TIME));
+        } catch (HttpTimeoutException _) {
+            return new NotCurrent(
+                    "it cannot read from a quorum within " + within.toMillis() + " ms", readLocalMembers());
+        }
+    }
+
+    /// Lists the members after the quorum read. "Key not found" counts as a successful read.
+    private Reading readCurrentMembers(EtcdHttpResponse probe) throws IOException, InterruptedException {
+        var revision = requireAccess(probe).numberHeader("X-Etcd-Index");
+        if ((!probe.isSuccess() && probe.status() != 404) || revision.isEmpty()) {
+            return new NotCurrent(
+                    "it cannot read from a quorum now (status " + probe.status() + ")", readLocalMembers());
+        }
+        var members = parseMembers(requireAccess(line.get("/v2/members")));
+        return members.stream().anyMatch(member -> member.peerUrls().isEmpty()) || members.isEmpty()
+                ? new NotCurrent("it lists a member whose peer URL I cannot read")
+                : new Current(revision.getAsLong(), members, List.of());
+    }
+
+    /// Returns the member list that this member has applied locally, which may be stale.
+    private List<Member> readLocalMembers() throws InterruptedException {
+        try {
+            return parseMembers(line.get("/v2/members"));
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+
+    private static List<Member> parseMembers(EtcdHttpResponse answer) {
+        return answer.json()
+                .path("members")
+                .valueStream()
+                .flatMap(node -> MemberId.parse(node.path("id").asText())
+                        .map(id -> new Member(
+                                id,
+                                node.path("name").asText(),
+                                parseUrls(node.path("peerURLs")),
+                                parseUrls(node.path("clientURLs")),
+                                false))
+                        .stream())
+                .toList();
+    }
+
+    private static List<Url> parseUrls(JsonNode texts) {
+        return texts.valueStream()
+                .flatMap(text -> Url.parse(text.asText()).stream())
+                .toList();
+    }
+
+    private static EtcdHttpResponse requireAccess(EtcdHttpResponse answer) throws NoStatusException {
+        if (answer.isDenial()) {
+            throw new NoStatusException(Silence.DENIED, V2Outcomes.describeDenial(answer));
+        }
+        return answer;
+    }
+
+    private static NoStatusException notAMember(String how) {
+        return new NoStatusException(Silence.OTHER, "what answers there " + how);
+    }
+}

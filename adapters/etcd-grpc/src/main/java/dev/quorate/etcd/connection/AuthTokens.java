@@ -1,0 +1,245 @@
+package dev.quorate.etcd.connection;
+
+import com.google.protobuf.ByteString;
+import dev.quorate.core.cluster.Url;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthRoleListRequest;
+import io.etcd.jetcd.api.AuthenticateRequest;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.RangeRequest;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+
+/// Gets and keeps the tokens of our login, one per endpoint. A login needs a quorum, writes to the Raft log and costs
+/// etcd a tenth of a second, so a token is used for as long as its member takes it.
+public final class AuthTokens {
+    /// The key is arbitrary and never written. It only matters that a read of it returns.
+    public static final String PROBE_KEY = "quorate/probe";
+
+    public static final int WRITES_AT_ONCE = 32;
+
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    /// With this header a member without a leader says so at once.
+    private static final Metadata.Key<String> HAS_LEADER =
+            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+
+    /// How long a member may take to check a token. A simple token names an index of the log, and a member that has
+    /// not reached it waits for it. After a restore the log begins anew, and that wait has no end.
+    private static final Duration CHECK = Duration.ofMillis(500);
+    /// A login may outlast the observation that began it. Then the next one has its token.
+    private static final Duration LOGIN = Duration.ofSeconds(5);
+
+    private final Optional<EtcdAccess.Login> login;
+    private final GrpcDialer dialer;
+    private final Executor threads;
+    private final Set<Url> asked = ConcurrentHashMap.newKeySet();
+    private final Set<Url> unanswered = ConcurrentHashMap.newKeySet();
+    private final Map<Url, Token> tokens = new ConcurrentHashMap<>();
+    private final Map<Url, CompletableFuture<Token>> pendingLogins = new ConcurrentHashMap<>();
+
+    public AuthTokens(Optional<EtcdAccess.Login> login, GrpcDialer dialer, Executor threads) {
+        this.login = login;
+        this.dialer = dialer;
+        this.threads = threads;
+    }
+
+    /// What a login gave. Has no value where etcd's authentication is off.
+    record Token(Optional<String> value) {
+        static final Token NONE = new Token(Optional.empty());
+
+        ClientInterceptor toInterceptor() {
+            var headers = new Metadata();
+            value.ifPresent(text -> headers.put(TOKEN, text));
+            return MetadataUtils.newAttachHeadersInterceptor(headers);
+        }
+
+        @Override
+        public String toString() {
+            return "a token";
+        }
+    }
+
+    /// There is no token for now, because the member has no quorum or is slow. That says nothing about the password.
+    public static final class NoTokenException extends StatusRuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NoTokenException(Status status) {
+            super(status);
+        }
+    }
+
+    /// Returns the channel with a token on each call: the kept one if the member still takes it, or else a new one.
+    public Channel authenticate(ManagedChannel channel, Url endpoint, Deadline deadline) {
+        return authenticate(channel, endpoint, deadline, Duration.ZERO);
+    }
+
+    /// Gives up waiting for a login when only `spare` is left of the deadline.
+    public Channel authenticate(ManagedChannel channel, Url endpoint, Deadline deadline, Duration spare) {
+        var token = obtainToken(channel, endpoint, deadline, spare);
+        return ClientInterceptors.intercept(channel, token.toInterceptor());
+    }
+
+    /// Makes calls over a new, authenticated channel, and closes it. Login and calls share one deadline.
+    public <T> T callMember(Url endpoint, Duration within, BiFunction<Channel, Deadline, T> calls) {
+        var deadline = GrpcDeadlines.after(within);
+        var channel = dialer.openChannel(endpoint, within);
+        try {
+            return calls.apply(authenticate(channel, endpoint, deadline), deadline);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private Token obtainToken(ManagedChannel channel, Url endpoint, Deadline deadline, Duration spare) {
+        if (login.isEmpty()) {
+            return Token.NONE;
+        }
+        asked.add(endpoint);
+        if (!GrpcDialer.awaitConnection(channel, deadline)) {
+            // The caller's own call tells why.
+            return tokens.getOrDefault(endpoint, Token.NONE);
+        }
+        return Optional.ofNullable(tokens.get(endpoint))
+                .filter(kept -> isAccepted(kept, channel, deadline))
+                .orElseGet(() -> renewToken(endpoint, GrpcDeadlines.shorten(deadline, spare)));
+    }
+
+    /// Logs in for a call that changes the cluster, which must not meet a token in its last second.
+    Token obtainFreshToken(Url endpoint, Duration within) {
+        return login.isEmpty() ? Token.NONE : logIn(endpoint, within);
+    }
+
+    public boolean hasToken() {
+        return tokens.values().stream().anyMatch(token -> token.value().isPresent());
+    }
+
+    public boolean isConfigured() {
+        return login.isPresent();
+    }
+
+    /// Reads from the member's own copy, which a learner does too. Every release checks the token for that.
+    private static boolean isAccepted(Token token, Channel channel, Deadline deadline) {
+        try {
+            KVGrpc.newBlockingStub(channel)
+                    .withInterceptors(token.toInterceptor())
+                    .withDeadline(deadline.minimum(GrpcDeadlines.after(CHECK)))
+                    .range(RangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8(PROBE_KEY))
+                            .setSerializable(true)
+                            .setKeysOnly(true)
+                            .build());
+            return true;
+        } catch (StatusRuntimeException e) {
+            var failure = CallFailure.of(e);
+            return !failure.needsNewToken() && failure.code() != Status.Code.DEADLINE_EXCEEDED;
+        }
+    }
+
+    private Token renewToken(Url endpoint, Deadline deadline) {
+        try {
+            return GrpcDeadlines.await(joinOrStartLogin(endpoint), deadline);
+        } catch (StatusRuntimeException e) {
+            var failure = CallFailure.of(e);
+            if (failure.isFromLearner()) {
+                return borrowVoterToken(endpoint, deadline, e);
+            }
+            throw failure.isDenial() ? e : new NoTokenException(e.getStatus());
+        }
+    }
+
+    /// A learner takes no login, but it learns of a voter's from the log. The login has to be a new one, because the
+    /// snapshot with which a learner starts holds no tokens.
+    private Token borrowVoterToken(Url learner, Deadline deadline, StatusRuntimeException refused) {
+        var others = asked.stream()
+                .filter(other -> !other.equals(learner))
+                .map(this::joinOrStartLogin)
+                .toList();
+        try {
+            var token = GrpcDeadlines.await(GrpcDeadlines.firstSuccess(others), deadline);
+            tokens.put(learner, token);
+            return token;
+        } catch (StatusRuntimeException _) {
+            // The observations of the voters say what is wrong there.
+            throw new NoTokenException(refused.getStatus());
+        }
+    }
+
+    /// Joins the login that is under way at this endpoint, or begins one.
+    private synchronized CompletableFuture<Token> joinOrStartLogin(Url endpoint) {
+        var begun = pendingLogins.get(endpoint);
+        if (begun == null || begun.isDone()) {
+            begun = CompletableFuture.supplyAsync(() -> logIn(endpoint, LOGIN), threads);
+            pendingLogins.put(endpoint, begun);
+        }
+        return begun;
+    }
+
+    private Token logIn(Url endpoint, Duration within) {
+        var channel = dialer.openChannel(endpoint, within);
+        try {
+            var deadline = GrpcDeadlines.after(within);
+            if (unanswered.remove(endpoint)) {
+                fillSkippedWrites(channel, deadline);
+            }
+            var token = requestToken(login.orElseThrow(), channel, deadline);
+            tokens.put(endpoint, token);
+            return token;
+        } catch (StatusRuntimeException e) {
+            if (CallFailure.of(e).code() == Status.Code.DEADLINE_EXCEEDED) {
+                unanswered.add(endpoint);
+            }
+            throw e;
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    /// After a lone start, etcd skips as many writes as its database was ahead of its log, and a login is a write.
+    /// Requests for the list of roles take their place: they enter the log without a token.
+    private static void fillSkippedWrites(Channel channel, Deadline deadline) {
+        var auth = AuthGrpc.newFutureStub(channel).withDeadline(deadline);
+        var ended = new CompletableFuture<Boolean>();
+        for (var count = 0; count < WRITES_AT_ONCE; count++) {
+            auth.roleList(AuthRoleListRequest.getDefaultInstance())
+                    .addListener(() -> ended.complete(true), Runnable::run);
+        }
+        GrpcDeadlines.await(ended, deadline);
+    }
+
+    private static Token requestToken(EtcdAccess.Login user, Channel channel, Deadline deadline) {
+        var headers = new Metadata();
+        headers.put(HAS_LEADER, "true");
+        try {
+            return new Token(Optional.of(AuthGrpc.newBlockingStub(channel)
+                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                    .withDeadline(deadline)
+                    .authenticate(AuthenticateRequest.newBuilder()
+                            .setName(user.user())
+                            .setPassword(user.password().get())
+                            .build())
+                    .getToken()));
+        } catch (StatusRuntimeException e) {
+            var failure = CallFailure.of(e);
+            if (failure.code() == Status.Code.FAILED_PRECONDITION
+                    && failure.mentions("authentication is not enabled")) {
+                return Token.NONE;
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.quorate.etcd.connection;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.Credentials;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The bot's certificate files as they are now. `key` is there if it belongs to the client certificate.
+public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> key) {
+    private static final int LONGEST_FILE = 1 << 20;
+    private static final Pattern KEY = Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
+
+    public static BotCertificateFiles read(EtcdAccess access) {
+        var authority = access.tls().map(tls -> readPem(tls.ca()));
+        var user = access.login().map(EtcdAccess.Login::user);
+        var client = access.tls().flatMap(EtcdAccess.Tls::client);
+        if (client.isEmpty()) {
+            return new BotCertificateFiles(new Credentials(authority, Optional.empty(), user), Optional.empty());
+        }
+        var certificate = readPem(client.get().certificate());
+        var publicKey = certificate.content().map(chain -> chain.leaf().getPublicKey());
+        var key = publicKey.flatMap(known -> readPrivateKey(client.get(), known));
+        var fitting = key.filter(one -> isKeyPair(one, publicKey.orElseThrow()));
+        var state = fitting.isPresent()
+                ? Credentials.Key.FITS
+                : key.isPresent() ? Credentials.Key.OF_ANOTHER_CERTIFICATE : Credentials.Key.UNUSABLE;
+        var identity = new Credentials.Identity(certificate, client.get().key().toString(), state);
+        return new BotCertificateFiles(new Credentials(authority, Optional.of(identity), user), fitting);
+    }
+
+    public static Optional<String> readCommonName(EtcdAccess access) {
+        return access.tls()
+                .flatMap(EtcdAccess.Tls::client)
+                .flatMap(client -> readPem(client.certificate()).commonName());
+    }
+
+    private static Credentials.Pem readPem(Path file) {
+        try (var in = Files.newInputStream(file)) {
+            var text = new String(in.readNBytes(LONGEST_FILE), StandardCharsets.ISO_8859_1);
+            return new Credentials.Pem(file.toString(), CertificateChain.parse(text));
+        } catch (IOException _) {
+            return new Credentials.Pem(file.toString(), Optional.empty());
+        }
+    }
+
+    private static Optional<PrivateKey> readPrivateKey(EtcdAccess.ClientCertificate client, PublicKey like) {
+        try (var in = PrivateKeyFile.readAsPkcs8(client)) {
+            var block = KEY.matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
+            return block.find()
+                    ? Optional.of(KeyFactory.getInstance(like.getAlgorithm())
+                            .generatePrivate(new PKCS8EncodedKeySpec(
+                                    Base64.getMimeDecoder().decode(block.group(1)))))
+                    : Optional.empty();
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The two belong together if what one signs the other verifies.
+    private static boolean isKeyPair(PrivateKey key, PublicKey publicKey) {
+        var algorithm = Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA").get(key.getAlgorithm());
+        if (algorithm == null) {
+            return true;
+        }
+        try {
+            var signature = Signature.getInstance(algorithm);
+            signature.initSign(key);
+            var signed = signature.sign();
+            signature.initVerify(publicKey);
+            return signature.verify(signed);
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    Optional<CertificateChain> authority() {
+        return credentials.authority().flatMap(Credentials.Pem::content);
+    }
+
+    Optional<CertificateChain> certificate() {
+        return credentials.identity().flatMap(identity -> identity.certificate().content());
+    }
+
+    @Override
+    public String toString() {
+        return credentials.toString();
+    }
+}

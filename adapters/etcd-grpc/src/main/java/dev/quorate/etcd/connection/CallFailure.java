@@ -1,0 +1,130 @@
+package dev.quorate.etcd.connection;
+
+import dev.quorate.core.port.SshTunnelPort;
+import io.etcd.jetcd.common.exception.EtcdException;
+import io.grpc.Status;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.SSLHandshakeException;
+
+/// A failed gRPC call: its code, etcd's message (empty if none), and the chain of causes, outermost first. Decisions
+/// go by the code, and by the message only where etcd uses one code for two meanings.
+public record CallFailure(Status.Code code, String text, List<Throwable> causes) {
+    private static final int DEEPEST = 20;
+
+    public CallFailure {
+        causes = List.copyOf(causes);
+    }
+
+    public static CallFailure of(Throwable thrown) {
+        var causes = listCauses(thrown);
+        var status = Status.fromThrowable(thrown);
+        return causes.stream()
+                .filter(EtcdException.class::isInstance)
+                .map(EtcdException.class::cast)
+                .findFirst()
+                .map(etcd -> new CallFailure(
+                        Status.Code.valueOf(etcd.getErrorCode().name()),
+                        Objects.toString(etcd.getMessage(), ""),
+                        causes))
+                .orElseGet(
+                        () -> new CallFailure(status.getCode(), Objects.toString(status.getDescription(), ""), causes));
+    }
+
+    public boolean mentions(String words) {
+        return text.contains(words);
+    }
+
+    /// Checks whether the message comes from etcd rather than from our gRPC library.
+    public boolean isFromEtcd() {
+        return text.startsWith("etcdserver:") || text.startsWith("auth:") || text.startsWith("raft:");
+    }
+
+    /// A member refuses calls until it knows its cluster's version, which takes a second or two.
+    public boolean isNotCapable() {
+        return switch (code) {
+            // 3.6 uses FAILED_PRECONDITION for this; 3.4 and 3.5 use UNAVAILABLE.
+            case FAILED_PRECONDITION, UNAVAILABLE -> mentions("not capable");
+            case OK,
+                    CANCELLED,
+                    UNKNOWN,
+                    INVALID_ARGUMENT,
+                    DEADLINE_EXCEEDED,
+                    NOT_FOUND,
+                    ALREADY_EXISTS,
+                    PERMISSION_DENIED,
+                    RESOURCE_EXHAUSTED,
+                    ABORTED,
+                    OUT_OF_RANGE,
+                    UNIMPLEMENTED,
+                    INTERNAL,
+                    DATA_LOSS,
+                    UNAUTHENTICATED -> false;
+        };
+    }
+
+    public boolean isFromLearner() {
+        return isFromEtcd() && mentions("not supported for learner");
+    }
+
+    /// Checks whether the token is missing, has expired, or is older than the last change of users and roles.
+    public boolean needsNewToken() {
+        return code == Status.Code.UNAUTHENTICATED
+                || (code == Status.Code.INVALID_ARGUMENT
+                        && (mentions("user name is empty") || mentions("auth store is old")));
+    }
+
+    public boolean isDenial() {
+        return switch (code) {
+            case PERMISSION_DENIED, UNAUTHENTICATED -> true;
+            case INVALID_ARGUMENT ->
+                mentions("user name is empty")
+                        || mentions("invalid user ID or password")
+                        || mentions("auth store is old");
+            case FAILED_PRECONDITION -> mentions("authentication failed") || mentions("user name not found");
+            // Older releases send the errors of their maintenance calls without a code.
+            case UNKNOWN -> text.startsWith("auth:");
+            case OK,
+                    CANCELLED,
+                    DEADLINE_EXCEEDED,
+                    NOT_FOUND,
+                    ALREADY_EXISTS,
+                    RESOURCE_EXHAUSTED,
+                    ABORTED,
+                    OUT_OF_RANGE,
+                    UNIMPLEMENTED,
+                    INTERNAL,
+                    UNAVAILABLE,
+                    DATA_LOSS -> false;
+        };
+    }
+
+    /// Checks whether connecting failed. Each call has its own connection, so nothing was sent. A broken connection
+    /// does not count.
+    public boolean isNeverSent() {
+        return findCause(ConnectException.class).isPresent()
+                || findCause(SshTunnelPort.Closed.class).isPresent()
+                || findCause(NoRouteToHostException.class).isPresent()
+                || findCause(UnknownHostException.class).isPresent()
+                || findCause(SSLHandshakeException.class).isPresent();
+    }
+
+    public <T extends Throwable> Optional<T> findCause(Class<T> kind) {
+        return causes.stream().filter(kind::isInstance).map(kind::cast).findFirst();
+    }
+
+    private static List<Throwable> listCauses(Throwable thrown) {
+        var causes = new ArrayList<Throwable>();
+        for (var each = Optional.of(thrown);
+                each.isPresent() && causes.size() < DEEPEST;
+                each = Optional.ofNullable(each.get().getCause())) {
+            causes.add(each.get());
+        }
+        return causes;
+    }
+}

@@ -1,0 +1,50 @@
+package dev.quorate.etcd.connection;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.MemberId;
+import java.net.http.HttpHeaders;
+import java.util.OptionalLong;
+
+/// The response to one request of the v2 API.
+public record EtcdHttpResponse(int status, HttpHeaders headers, String body) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public boolean isSuccess() {
+        return status() / 100 == 2;
+    }
+
+    /// Checks whether the user or password is wrong, or is required and missing.
+    public boolean isDenial() {
+        return status() == 401 || status() == 403;
+    }
+
+    /// Returns the body as JSON, or a missing node if it is not JSON.
+    public JsonNode json() {
+        try {
+            return JSON.readTree(body);
+        } catch (JsonProcessingException e) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    /// Returns the message in the body of a v2 error.
+    public String errorMessage() {
+        return json().path("message").asText();
+    }
+
+    public OptionalLong numberHeader(String header) {
+        return headers.firstValueAsLong(header);
+    }
+
+    /// The id of the cluster that answers; every answer about keys and members carries it.
+    public ClusterId clusterId() {
+        return new ClusterId(headers.firstValue("X-Etcd-Cluster-Id").flatMap(MemberId::parse).stream()
+                .mapToLong(MemberId::value)
+                .findFirst()
+                .orElse(0));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.quorate.etcd.connection;
+
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.SshTunnelPort;
+import io.etcd.jetcd.Client;
+import io.grpc.ClientInterceptor;
+import io.grpc.ConnectivityState;
+import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/// Opens a new connection to exactly one endpoint for each observation or call. A reused connection could be stale
+/// after an outage, with its own back-off. A new one costs about a millisecond and is never stale.
+public final class GrpcDialer implements AutoCloseable {
+    private static final long QUIET_MILLIS = 250;
+    private static final long LONGEST_MILLIS = 2000;
+
+    private final TlsContextCache contextCache;
+    private final Optional<SshTunnelPort> tunnel;
+    private final ExecutorService executor;
+    private final SharedEventLoops shared;
+    private final EventLoopGroup loops;
+
+    public GrpcDialer(
+            TlsContextCache contextCache,
+            Optional<SshTunnelPort> tunnel,
+            ExecutorService executor,
+            SharedEventLoops shared) {
+        this.shared = shared;
+        this.loops = shared.acquire();
+        this.contextCache = contextCache;
+        this.tunnel = tunnel;
+        this.executor = executor;
+    }
+
+    /// Returns a bare channel, for the calls that jetcd's client gets wrong. It connects on the first call.
+    public ManagedChannel openChannel(Url endpoint, Duration connectWithin) {
+        return channelBuilder(endpoint, connectWithin).build();
+    }
+
+    /// Connects, and waits until the member itself has spoken. The kernel accepts connections for a frozen one too.
+    public static boolean awaitConnection(ManagedChannel channel, Deadline deadline) {
+        var state = channel.getState(true);
+        while (state == ConnectivityState.IDLE || state == ConnectivityState.CONNECTING) {
+            var changed = new CompletableFuture<Boolean>();
+            channel.notifyWhenStateChanged(state, () -> changed.complete(true));
+            GrpcDeadlines.await(changed, deadline);
+            state = channel.getState(true);
+        }
+        return state == ConnectivityState.READY;
+    }
+
+    public NettyChannelBuilder channelBuilder(Url endpoint, Duration connectWithin) {
+        var builder = tunnel.map(way -> tunnelBuilder(way, endpoint))
+                .orElseGet(() -> NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+                        .channelType(NioSocketChannel.class))
+                .eventLoopGroup(loops)
+                .executor(executor)
+                .offloadExecutor(executor)
+                .withOption(
+                        ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                        Math.clamp(connectWithin.toMillis(), 1, Integer.MAX_VALUE))
+                // Members are dialed directly, even if the runtime is configured with a web proxy.
+                .proxyDetector(_ -> null)
+                .disableRetry();
+        if (isTls(endpoint)) {
+            builder.sslContext(contextCache.context());
+        } else {
+            builder.usePlaintext();
+        }
+        return builder;
+    }
+
+    /// The name is not resolved here. TLS checks the certificate against it.
+    private static NettyChannelBuilder tunnelBuilder(SshTunnelPort tunnel, Url endpoint) {
+        var far = tunnel.remoteUrl(endpoint);
+        return NettyChannelBuilder.forAddress(InetSocketAddress.createUnresolved(far.host(), far.port()))
+                .channelFactory(() -> new TunneledChannel(tunnel, endpoint));
+    }
+
+    /// jetcd can only connect directly. Behind a tunnel, its calls have to be led into this channel.
+    Optional<ManagedChannel> openTunnelChannel(Url endpoint, Duration connectWithin) {
+        return tunnel.map(_ -> openChannel(endpoint, connectWithin));
+    }
+
+    /// jetcd's client, for the calls that it gets right.
+    Client openClient(Url endpoint, Duration connectWithin, List<ClientInterceptor> interceptors) {
+        var builder = Client.builder()
+                .target("dns:///" + authority(endpoint))
+                .authority(authority(endpoint))
+                .loadBalancerPolicy("pick_first")
+                .executorService(executor)
+                .waitForReady(false)
+                .connectTimeout(connectWithin)
+                // etcd answers pings without calls with GOAWAY too_many_pings.
+                .keepaliveWithoutCalls(false)
+                // jetcd counts retries here, not attempts.
+                .retryMaxAttempts(0)
+                .interceptors(interceptors);
+        if (isTls(endpoint)) {
+            builder.sslContext(contextCache.context());
+        }
+        return builder.build();
+    }
+
+    @Override
+    public void close() {
+        shared.release();
+    }
+
+    /// Shuts the loops down without waiting. gRPC complains loudly if its loop ends before the last connections close.
+    public static void shutDown(EventLoopGroup loops) {
+        var _ = loops.shutdownGracefully(QUIET_MILLIS, LONGEST_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private static boolean isTls(Url endpoint) {
+        return endpoint.scheme().equals("https");
+    }
+
+    private static String authority(Url endpoint) {
+        return endpoint.toString().substring(endpoint.scheme().length() + "://".length());
+    }
+}

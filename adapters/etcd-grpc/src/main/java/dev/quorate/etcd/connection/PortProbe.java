@@ -1,0 +1,118 @@
+package dev.quorate.etcd.connection;
+
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.SshTunnelPort;
+import io.grpc.Deadline;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLSocket;
+
+/// Finds out what is at a port, below etcd's API. It sends no password, and asks for nothing but `/version`.
+public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadline) {
+    /// The kernel takes a connection however busy etcd is, so waiting longer would only wait for a dead host.
+    private static final long CONNECT_MILLIS = 400;
+
+    /// A tunnel may have to log in first.
+    private static final long TUNNEL_MILLIS = 1500;
+
+    private static final int LONGEST_ANSWER = 2048;
+
+    private interface Exchange {
+        Contact run(Socket socket) throws IOException;
+    }
+
+    public Contact tryConnect() {
+        return runConnected(_ -> new Contact.Open());
+    }
+
+    /// Tries TLS whatever the URL says, and then plain HTTP.
+    public Contact tryHandshake(BotCertificateFiles own) {
+        var contact = runConnected(socket -> tryTls(socket, own));
+        return contact instanceof Contact.Open
+                        && !deadline.isExpired()
+                        && runConnected(this::tryPlainHttp) instanceof Contact.Plain plain
+                ? plain
+                : contact;
+    }
+
+    private Contact runConnected(Exchange exchange) {
+        var isOpen = false;
+        try (var socket = connect()) {
+            isOpen = true;
+            socket.setSoTimeout(millisLeft());
+            return exchange.run(socket);
+        } catch (UnknownHostException _) {
+            return new Contact.Unresolved(url.host());
+        } catch (SshTunnelPort.Closed _) {
+            return new Contact.Untried();
+        } catch (ConnectException _) {
+            return new Contact.Refused();
+        } catch (IOException _) {
+            return isOpen ? new Contact.Open() : new Contact.Unreachable();
+        }
+    }
+
+    private Socket connect() throws IOException {
+        if (tunnel.isPresent()) {
+            return tunnel.get().open(url, Duration.ofMillis(Math.min(TUNNEL_MILLIS, millisLeft())));
+        }
+        var address = new InetSocketAddress(url.host(), url.port());
+        var socket = new Socket(Proxy.NO_PROXY);
+        try {
+            socket.connect(address, (int) Math.min(CONNECT_MILLIS, millisLeft()));
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private String dialedHost() {
+        return tunnel.map(way -> way.remoteUrl(url)).orElse(url).host();
+    }
+
+    private Contact tryTls(Socket socket, BotCertificateFiles own) throws IOException {
+        var notes = new TlsHandshakeRecorder(own);
+        var refusesUs = false;
+        try (var secured = (SSLSocket)
+                notes.newContext().getSocketFactory().createSocket(socket, dialedHost(), url.port(), true)) {
+            secured.startHandshake();
+            // With TLS 1.3 the verdict on our certificate comes after the handshake, in the place of an answer.
+            requestVersion(secured);
+            secured.setSoTimeout(millisLeft());
+            var _ = secured.getInputStream().read();
+        } catch (SocketTimeoutException | GeneralSecurityException _) {
+            // What was shown until now still counts.
+        } catch (IOException _) {
+            refusesUs = notes.wasClientCertAsked();
+        }
+        var shown = notes.serverChain();
+        return shown.isPresent()
+                ? new Contact.Tls(dialedHost(), shown.get(), notes.authorities(), refusesUs)
+                : new Contact.Open();
+    }
+
+    private Contact tryPlainHttp(Socket socket) throws IOException {
+        requestVersion(socket);
+        var answer = new String(socket.getInputStream().readNBytes(LONGEST_ANSWER), StandardCharsets.ISO_8859_1);
+        return answer.contains("\"etcdserver\"") ? new Contact.Plain() : new Contact.Open();
+    }
+
+    private static void requestVersion(Socket socket) throws IOException {
+        socket.getOutputStream().write("GET /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private int millisLeft() {
+        return Math.clamp(GrpcDeadlines.remaining(deadline).toMillis(), 1, Integer.MAX_VALUE);
+    }
+}

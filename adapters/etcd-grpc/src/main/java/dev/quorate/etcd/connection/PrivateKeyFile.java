@@ -1,0 +1,69 @@
+package dev.quorate.etcd.connection;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.regex.Pattern;
+
+/// Reads a private key as PKCS#8, the only form that Java accepts. kubeadm and cfssl write PKCS#1 (`RSA PRIVATE KEY`)
+/// or SEC 1 (`EC PRIVATE KEY`). PKCS#8 is the same bytes after an algorithm identifier, which is taken from the
+/// certificate.
+final class PrivateKeyFile {
+    private static final Pattern BARE =
+            Pattern.compile("-----BEGIN (?:RSA|EC) PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
+    private static final int INTEGER = 0x02;
+    private static final int OCTETS = 0x04;
+    private static final int SEQUENCE = 0x30;
+
+    private PrivateKeyFile() {}
+
+    static InputStream readAsPkcs8(EtcdAccess.ClientCertificate client) throws IOException, CertificateException {
+        var text = Files.readString(client.key(), StandardCharsets.ISO_8859_1);
+        var bare = BARE.matcher(text);
+        if (bare.find()) {
+            var key = encodeDer(
+                    SEQUENCE,
+                    encodeDer(INTEGER, new byte[1]),
+                    readAlgorithmId(client.certificate()),
+                    encodeDer(OCTETS, Base64.getMimeDecoder().decode(bare.group(1))));
+            text = "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(key)
+                    + "\n-----END PRIVATE KEY-----\n";
+        }
+        return new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /// Returns the first element of the public key's sequence. It is under 128 bytes, so its length takes one byte.
+    private static byte[] readAlgorithmId(Path certificate) throws IOException, CertificateException {
+        try (var in = Files.newInputStream(certificate)) {
+            var key = CertificateFactory.getInstance("X.509")
+                    .generateCertificate(in)
+                    .getPublicKey()
+                    .getEncoded();
+            var start = key[1] >= 0 ? 2 : 2 + (key[1] & 0x7f);
+            return Arrays.copyOfRange(key, start, start + 2 + key[start + 1]);
+        }
+    }
+
+    private static byte[] encodeDer(int tag, byte[]... parts) {
+        var length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+        var out = new ByteArrayOutputStream();
+        out.write(tag);
+        if (length > 0xff) {
+            out.write(0x82);
+            out.write(length >> 8);
+        } else if (length > 0x7f) {
+            out.write(0x81);
+        }
+        out.write(length);
+        Arrays.stream(parts).forEach(out::writeBytes);
+        return out.toByteArray();
+    }
+}

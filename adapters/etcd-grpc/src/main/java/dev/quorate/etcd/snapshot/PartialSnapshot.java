@@ -1,0 +1,173 @@
+package dev.quorate.etcd.snapshot;
+
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// A snapshot that is being written, readable by us alone. Closing it without keeping it deletes it.
+public final class PartialSnapshot extends OutputStream {
+    public static final String ENDING = ".part";
+
+    /// The number of bytes between two checks of the free disk space.
+    private static final long SPACE_CHECK_BYTES = 16L << 20;
+
+    private final Path part;
+    private final Path target;
+    private final FileChannel file;
+    private final SpaceCheck space;
+    private final SnapshotChecksum checksum = new SnapshotChecksum();
+    private volatile long written;
+    private long nextCheck;
+    private @Nullable Thread syncing;
+    private volatile @Nullable IOException failure;
+
+    private PartialSnapshot(Path part, Path target, FileChannel file, SpaceCheck space) {
+        this.part = part;
+        this.target = target;
+        this.file = file;
+        this.space = space;
+    }
+
+    /// Tells whether the disk has space for more of the snapshot.
+    interface SpaceCheck {
+        boolean hasSpace() throws IOException;
+    }
+
+    static PartialSnapshot open(Path target, SpaceCheck space) throws IOException {
+        var part = target.resolveSibling(target.getFileName() + ENDING);
+        Files.deleteIfExists(part);
+        return new PartialSnapshot(part, target, createPrivateFile(part), space);
+    }
+
+    /// A new file that only we may read: a snapshot holds every secret of the cluster.
+    static FileChannel createPrivateFile(Path path) throws IOException {
+        return FileChannel.open(
+                path,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    @Override
+    public void write(int one) throws IOException {
+        write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        var left = ByteBuffer.wrap(bytes, offset, length);
+        try {
+            checkDiskSpace();
+            while (left.hasRemaining()) {
+                file.write(left);
+            }
+            checksum.update(bytes, offset, length);
+            written = file.position();
+        } catch (IOException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    /// Returns the bytes written so far. Any thread may call this.
+    long bytesWritten() {
+        return written;
+    }
+
+    /// Checks the free space regularly, because the member decides the snapshot's length and may never stop.
+    private void checkDiskSpace() throws IOException {
+        if (written >= nextCheck) {
+            nextCheck = written + SPACE_CHECK_BYTES;
+            if (!space.hasSpace()) {
+                throw new IOException("the record needs what is left of the disk");
+            }
+            syncInBackground();
+        }
+    }
+
+    /// Syncs in the background while more data arrives. Syncing gigabytes at the end would take seconds and would
+    /// stall an etcd on the same disk.
+    private synchronized void syncInBackground() {
+        if (written > 0 && (syncing == null || !syncing.isAlive())) {
+            syncing = Thread.ofPlatform().daemon().name("snapshot-sync").start(() -> {
+                try {
+                    file.force(false);
+                } catch (IOException e) {
+                    failure = e;
+                }
+            });
+        }
+    }
+
+    /// Waits for the background sync. Linux reports a failed write to only one sync, so no result may be missed.
+    private synchronized void awaitSync() throws InterruptedException {
+        if (syncing != null) {
+            syncing.join();
+        }
+    }
+
+    /// Rethrows a failure of a write or sync, which run on other threads.
+    void rethrowFailure() throws IOException {
+        var last = failure;
+        if (last != null) {
+            throw last;
+        }
+    }
+
+    /// Makes the file a snapshot if its checksum matches. Writes the metadata to disk first and renames the file
+    /// last.
+    Optional<Snapshot> commit(SnapshotDirectory.Origin origin) throws IOException, InterruptedException {
+        var sum = verifiedSha256();
+        if (sum.isEmpty()) {
+            return Optional.empty();
+        }
+        var snapshot = new Snapshot(origin.at(), target.toString(), file.size(), sum.get(), origin.revision())
+                .with(Provenance.OF_A_PLAN
+                        .from(origin.cluster())
+                        .withSequence(Provenance.Sequence.next(
+                                new SnapshotDirectory(target.resolveSibling(".")).listWithMetadata(),
+                                origin.at(),
+                                sum.get())));
+        commit(snapshot, Optional.of(origin.endpoint().toString()));
+        return Optional.of(snapshot);
+    }
+
+    /// Returns the SHA-256 of all that was written. Empty unless that ends with the checksum of its content.
+    Optional<String> verifiedSha256() throws IOException, InterruptedException {
+        awaitSync();
+        rethrowFailure();
+        return checksum.verifiedSha256();
+    }
+
+    void commit(Snapshot snapshot, Optional<String> endpoint) throws IOException {
+        file.force(true);
+        SnapshotMetadataFile.write(snapshot, endpoint);
+        Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        syncDirectory(target.resolveSibling("."));
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+        Files.deleteIfExists(part);
+        if (!Files.exists(target)) {
+            Files.deleteIfExists(SnapshotMetadataFile.pathFor(target));
+        }
+    }
+
+    static void syncDirectory(Path directory) throws IOException {
+        try (var opened = FileChannel.open(directory, StandardOpenOption.READ)) {
+            opened.force(true);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quorate.etcd.snapshot;
+
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.snapshot.SnapshotMetadata;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+
+/// A snapshot's metadata, in a small file beside it, for the bot and for the person who restores it.
+final class SnapshotMetadataFile {
+    static final String ENDING = ".properties";
+
+    private SnapshotMetadataFile() {}
+
+    static Path pathFor(Path snapshot) {
+        return snapshot.resolveSibling(snapshot.getFileName() + ENDING);
+    }
+
+    static void write(Snapshot snapshot, Optional<String> endpoint) throws IOException {
+        replaceAtomically(
+                pathFor(Path.of(snapshot.path())),
+                SnapshotMetadata.of(snapshot, endpoint).toBytes());
+    }
+
+    /// Replaces the metadata of a snapshot, and keeps its endpoint.
+    static void rewrite(Snapshot snapshot) throws IOException {
+        write(snapshot, load(Path.of(snapshot.path())).endpoint());
+    }
+
+    /// A crash leaves the old content or the new one.
+    static void replaceAtomically(Path path, byte[] content) throws IOException {
+        var part = path.resolveSibling(path.getFileName() + PartialSnapshot.ENDING);
+        Files.deleteIfExists(part);
+        try {
+            try (var file = PartialSnapshot.createPrivateFile(part);
+                    var out = Channels.newOutputStream(file)) {
+                out.write(content);
+                file.force(true);
+            }
+            Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
+            PartialSnapshot.syncDirectory(path.resolveSibling("."));
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    /// Returns the snapshot at this path. Empty if its metadata is missing or damaged, or if the size differs.
+    static Optional<Snapshot> readIfSizeMatches(Path snapshot) {
+        return read(snapshot).filter(noted -> noted.bytes() == snapshot.toFile().length());
+    }
+
+    /// Returns what the metadata says of the file at this path, whatever has become of the file.
+    static Optional<Snapshot> read(Path snapshot) {
+        if (!Files.isRegularFile(pathFor(snapshot)) || !Files.isRegularFile(snapshot)) {
+            return Optional.empty();
+        }
+        try {
+            return load(snapshot).toSnapshot(snapshot.toString(), Provenance.Maker.PLAN);
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static SnapshotMetadata load(Path snapshot) throws IOException {
+        return SnapshotMetadata.parse(Files.readAllBytes(pathFor(snapshot)));
+    }
+}
