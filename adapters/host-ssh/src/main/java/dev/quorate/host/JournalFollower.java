@@ -4,6 +4,14 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostReader.JournalTail;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptArguments;
+import dev.quorate.host.script.ScriptCommand;
+import dev.quorate.host.script.ScriptLineReader;
+import dev.quorate.host.script.ScriptOutcome;
+import dev.quorate.host.ssh.Deadline;
+import dev.quorate.host.ssh.SshConnection;
+import dev.quorate.host.ssh.StreamDrainer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,33 +31,34 @@ final class JournalFollower implements JournalTail {
 
     /// How long starting may block the caller, whose next action is the one that people want the journal of. A slower
     /// start continues in the background and loses nothing: we request all entries since we started.
-    private static final Duration COURTESY = Duration.ofMillis(5);
+    private static final Duration START_WAIT = Duration.ofMillis(5);
 
     private static final Duration OPENING = Duration.ofSeconds(10);
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
 
     /// The host ends a reader after this time, and we restart it. This limits what a dead bot leaves running.
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MAX_READ_TIME = Duration.ofHours(1);
 
-    private static final Duration GOODBYE = Duration.ofMillis(900);
+    private static final Duration STOP_WAIT = Duration.ofMillis(900);
 
     /// Well below the size at which an answer is cut.
     private static final int MOST_AT_ONCE = 128 * 1024;
 
-    private final SshConnection link;
+    private final SshConnection connection;
     private final String unit;
     private final String container;
     private final Clock clock;
-    private final JournalLines lines;
+    private final JournalLineParser lines;
     private final long began = System.nanoTime();
     private final CountDownLatch sent = new CountDownLatch(1);
     private final Thread thread;
     private volatile boolean closed;
     private volatile @Nullable OutputStream stdin;
 
-    private JournalFollower(SshConnection link, String unit, String container, Clock clock, JournalLines lines) {
+    private JournalFollower(
+            SshConnection connection, String unit, String container, Clock clock, JournalLineParser lines) {
         this.container = container;
-        this.link = link;
+        this.connection = connection;
         this.unit = unit;
         this.clock = clock;
         this.lines = lines;
@@ -60,12 +69,17 @@ final class JournalFollower implements JournalTail {
 
     /// `container` names a podman container whose log may be a file, or is empty.
     static JournalTail start(
-            SshConnection link, String unit, String container, Redactor redaction, Clock clock, Consumer<String> sink) {
+            SshConnection connection,
+            String unit,
+            String container,
+            Redactor redaction,
+            Clock clock,
+            Consumer<String> sink) {
         if (!ScriptArguments.isUnit(unit)) {
             LOG.warn("no journal is followed: the unit has a name that no command may name");
             return JournalTail.NONE;
         }
-        var following = new JournalFollower(link, unit, container, clock, new JournalLines(redaction, sink));
+        var following = new JournalFollower(connection, unit, container, clock, new JournalLineParser(redaction, sink));
         following.thread.start();
         following.waitUntilSent();
         return following;
@@ -74,11 +88,12 @@ final class JournalFollower implements JournalTail {
     /// The log file of a container is not in the journal, and a flood does not fit into one answer.
     @Override
     public boolean catchUp() {
-        if (!container.isEmpty() || Container.isKubelet(unit) || lines.from() == 0) {
+        if (!container.isEmpty() || Container.isKubelet(unit) || lines.startMicros() == 0) {
             return false;
         }
-        var command = Command.of(Script.JOURNAL_REST, unit, lines.cursor(), Long.toString(lines.from()));
-        if (link.run(command, Deadline.in(OPENING)) instanceof Answer.Exited rest
+        var command =
+                ScriptCommand.of(HostScript.JOURNAL_REST, unit, lines.cursor(), Long.toString(lines.startMicros()));
+        if (connection.run(command, Deadline.after(OPENING)) instanceof ScriptOutcome.Exited rest
                 && rest.status() == 0
                 && rest.out().length() < MOST_AT_ONCE) {
             lines.endWith(rest.out().lines().toList());
@@ -90,14 +105,14 @@ final class JournalFollower implements JournalTail {
     @Override
     public void close() {
         closed = true;
-        endInput();
+        closeStdin();
         Thread.ofVirtual().name("end of the journal of " + unit).start(this::stopReader);
     }
 
     /// Ends the reader thread. The caller does not wait for this and receives no more lines.
     private void stopReader() {
         try {
-            if (!thread.join(GOODBYE)) {
+            if (!thread.join(STOP_WAIT)) {
                 thread.interrupt();
             }
         } catch (InterruptedException e) {
@@ -107,7 +122,7 @@ final class JournalFollower implements JournalTail {
 
     private void waitUntilSent() {
         try {
-            var _ = sent.await(COURTESY.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = sent.await(START_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -116,7 +131,7 @@ final class JournalFollower implements JournalTail {
     private void follow() {
         try {
             while (!closed) {
-                read();
+                connectAndRead();
                 if (!closed) {
                     clock.pause(BETWEEN_TRIES);
                 }
@@ -126,37 +141,37 @@ final class JournalFollower implements JournalTail {
         }
     }
 
-    private void read() throws InterruptedException {
-        var deadline = Deadline.in(OPENING);
-        if (!link.enter(deadline)) {
+    private void connectAndRead() throws InterruptedException {
+        var deadline = Deadline.after(OPENING);
+        if (!connection.acquireChannel(deadline)) {
             return;
         }
         try {
-            if (link.open(deadline, _ -> {}) instanceof SshConnection.Channel(var client, var session)) {
+            if (connection.openChannel(deadline, _ -> {}) instanceof SshConnection.Channel(var client, var session)) {
                 try {
-                    read(session);
+                    readSession(session);
                 } catch (IOException e) {
                     LOG.debug("the journal of {} broke off, taking it up again", unit);
                     if (!closed) {
-                        link.drop(client);
+                        connection.drop(client);
                     }
                 }
             }
         } finally {
-            link.leave();
+            connection.releaseChannel();
         }
     }
 
-    private void read(Session session) throws IOException {
+    private void readSession(Session session) throws IOException {
         var age = Long.toString(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began));
         lines.restart();
-        var from = lines.from() > 0 ? Long.toString(lines.from()) : "";
-        var command = Command.of(Script.FOLLOW, unit, lines.cursor(), age, from, container);
-        var running = session.exec(command.endlessLine(link.user(), LONGEST));
+        var from = lines.startMicros() > 0 ? Long.toString(lines.startMicros()) : "";
+        var command = ScriptCommand.of(HostScript.FOLLOW, unit, lines.cursor(), age, from, container);
+        var running = session.exec(command.toFollowLine(connection.user(), MAX_READ_TIME));
         stdin = running.getOutputStream();
         sent.countDown();
         if (closed) {
-            endInput();
+            closeStdin();
         }
         // Unless stderr is drained, it blocks stdout.
         var _ = new StreamDrainer(running.getErrorStream(), 1024);
@@ -165,16 +180,16 @@ final class JournalFollower implements JournalTail {
     }
 
     private void drain(InputStream out) throws IOException {
-        var reader = new CappedLines(out);
-        for (var line = reader.next(); line != null; line = reader.next()) {
+        var reader = new ScriptLineReader(out);
+        for (var line = reader.readLine(); line != null; line = reader.readLine()) {
             if (!closed) {
-                lines.take(line);
+                lines.accept(line);
             }
         }
     }
 
     /// The reader on the host ends when its stdin does; closing the channel alone would leave it running.
-    private void endInput() {
+    private void closeStdin() {
         var input = stdin;
         if (input != null) {
             try {

@@ -16,7 +16,7 @@ final class RestoredIds {
 
     /// Returns the ids. Empty if etcd would refuse the list, or if the member is not in it with its peer URL.
     static Optional<WalIdentity> of(Action.RestoreData made) {
-        return founders(made.initialCluster())
+        return parseFounders(made.initialCluster())
                 .filter(founders -> founders.stream()
                         .anyMatch(one -> one.name().equals(made.memberName())
                                 && one.peerUrls().contains(made.peerUrl())))
@@ -26,7 +26,7 @@ final class RestoredIds {
     }
 
     /// Parses `NAME=URL,...`, where a name with several URLs appears several times.
-    private static Optional<List<Genesis.Founder>> founders(String list) {
+    private static Optional<List<Genesis.Founder>> parseFounders(String list) {
         var byName = new LinkedHashMap<String, List<Url>>();
         for (var entry : list.split(",", -1)) {
             var sign = entry.indexOf('=');

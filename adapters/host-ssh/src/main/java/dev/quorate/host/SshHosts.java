@@ -18,6 +18,15 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptArguments;
+import dev.quorate.host.script.ScriptCommand;
+import dev.quorate.host.script.ScriptOutcome;
+import dev.quorate.host.ssh.Deadline;
+import dev.quorate.host.ssh.SshConnection;
+import dev.quorate.host.ssh.SshConnectionFactory;
+import dev.quorate.host.ssh.SshSettings;
+import dev.quorate.host.wal.WalReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,15 +39,15 @@ import java.util.function.Consumer;
 public final class SshHosts implements HostPort, AutoCloseable {
     private final Clock clock;
     private final Redactor redaction;
-    private final Look look;
-    private final SharedSsh shared;
+    private final HostObserver observer;
+    private final SshConnectionFactory shared;
     private final Runnable leave;
 
-    private final Map<Address, SshConnection> links = new ConcurrentHashMap<>();
+    private final Map<Address, SshConnection> connections = new ConcurrentHashMap<>();
 
     /// Work on data has its own connections. It may keep the disk busy for half an hour, and an observation that
     /// times out as a result drops its connection.
-    private final Map<Address, SshConnection> linksForData = new ConcurrentHashMap<>();
+    private final Map<Address, SshConnection> dataConnections = new ConcurrentHashMap<>();
 
     /// The configured name to dial for a host that goes by another.
     private final Map<Address, Address> dialed = new ConcurrentHashMap<>();
@@ -48,18 +57,18 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     /// Uses a [Redactor] that knows none of our own secrets.
     public SshHosts(SshSettings settings, Clock clock) {
-        this(settings, clock, new Redactor(), new SharedSsh(clock));
+        this(settings, clock, new Redactor(), new SshConnectionFactory(clock));
     }
 
     /// All output from a host passes through `redaction`.
-    public SshHosts(SshSettings settings, Clock clock, Redactor redaction, SharedSsh shared) {
+    public SshHosts(SshSettings settings, Clock clock, Redactor redaction, SshConnectionFactory shared) {
         this.shared = shared;
-        this.leave = shared.join();
+        this.leave = shared.addUser();
         this.clock = clock;
         this.redaction = redaction;
         this.settings = settings;
         this.clientPorts = new ConcurrentHashMap<>(settings.clientPorts());
-        this.look = new Look(clock, redaction, clientPorts);
+        this.observer = new HostObserver(clock, redaction, clientPorts);
     }
 
     @Override
@@ -70,108 +79,114 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
-        return look.at(host, link(host), focus, Deadline.in(deadline));
+        return observer.observe(host, connectionFor(host), focus, Deadline.after(deadline));
     }
 
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        return new Exam(host, redaction).take(link(host.address()), Deadline.in(deadline));
+        return new DiagnosticsScript(host, redaction)
+                .readDiagnostics(connectionFor(host.address()), Deadline.after(deadline));
     }
 
     @Override
     public Optional<HostCertificates> readCertificates(
             HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline) {
-        var link = link(host.address());
-        var until = Deadline.in(deadline);
+        var connection = connectionFor(host.address());
+        var until = Deadline.after(deadline);
         return host.unit()
-                .flatMap(unit -> new CertificateVisit(
+                .flatMap(unit -> new HostCertificateReader(
                                 host.address(),
                                 new TlsFiles(unit),
-                                command -> link.run(command, until) instanceof Answer.Exited exited
+                                command -> connection.run(command, until) instanceof ScriptOutcome.Exited exited
                                         ? Optional.of(exited.out())
                                         : Optional.empty(),
-                                probes -> new HostTrial(redaction, "").run(probes, link, until))
-                        .take(peers, callsItself));
+                                probes -> new HostProbeRunner(redaction, "").run(probes, connection, until))
+                        .readCertificates(peers, callsItself));
     }
 
     @Override
     public CallOutcome act(Action.OnHost action, Duration deadline) {
-        return new HostActions(redaction, look.walDirectory(action.host()))
-                .act(action, Optional.empty(), link(action), Deadline.in(deadline))
+        return new HostActionRunner(redaction, observer.walDirectory(action.host()))
+                .run(action, Optional.empty(), connectionFor(action), Deadline.after(deadline))
                 .outcome();
     }
 
     @Override
     public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
-        return walReader(host, dataDirectory, deadline).read(Logs.Use.STOPPED, host);
+        return walReader(host, dataDirectory, deadline).read(WalReader.WalUse.STOPPED, host);
     }
 
     @Override
     public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
-        return walReader(host, dataDirectory, deadline).read(Logs.Use.ANY, host);
+        return walReader(host, dataDirectory, deadline).read(WalReader.WalUse.ANY, host);
     }
 
     @Override
     public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
-        return walReader(host, dataDirectory, deadline).has(entry);
+        return walReader(host, dataDirectory, deadline).findEntry(entry);
     }
 
     @Override
     public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
-        return Logs.database(link(host), directory + "/snap/db", Deadline.in(deadline));
+        return WalReader.readDatabase(connectionFor(host), directory + "/snap/db", Deadline.after(deadline));
     }
 
     @Override
     public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
-        var visited = new HostActions(redaction, focus.walDirectory())
-                .act(action, look.after(focus), link(action), Deadline.in(deadline));
-        return visited.outcome() instanceof CallOutcome.Done
-                ? new ActionResult(visited.outcome(), look.after(focus, visited.observation(), visited.took()))
-                : ActionResult.withoutView(visited.outcome());
+        var result = new HostActionRunner(redaction, focus.walDirectory())
+                .run(action, observer.buildBriefCommand(focus), connectionFor(action), Deadline.after(deadline));
+        return result.outcome() instanceof CallOutcome.Done
+                ? new ActionResult(result.outcome(), observer.parseBrief(focus, result.observation(), result.took()))
+                : ActionResult.withoutView(result.outcome());
     }
 
     @Override
     public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
-        return JournalFollower.start(link(host), unit, look.loggingContainer(host), redaction, clock, line);
+        return JournalFollower.start(connectionFor(host), unit, observer.logContainer(host), redaction, clock, line);
     }
 
     @Override
     public void prefetchDatabase(Address host, String dataDirectory, Duration deadline) {
         if (ScriptArguments.isPath(dataDirectory)) {
-            var _ = linkForData(host).run(Command.of(Script.READ_AHEAD, dataDirectory), Deadline.in(deadline));
+            var _ = dataConnectionFor(host)
+                    .run(ScriptCommand.of(HostScript.READ_AHEAD, dataDirectory), Deadline.after(deadline));
         }
     }
 
     @Override
     public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
-        return new HostTrial(redaction, look.walDirectory(host)).run(probes, link(host), Deadline.in(deadline));
+        return new HostProbeRunner(redaction, observer.walDirectory(host))
+                .run(probes, connectionFor(host), Deadline.after(deadline));
     }
 
     /// Closes all connections. Commands still running on a host end at their own time limit.
     @Override
     public void close() {
-        links.values().forEach(SshConnection::close);
-        linksForData.values().forEach(SshConnection::close);
+        connections.values().forEach(SshConnection::close);
+        dataConnections.values().forEach(SshConnection::close);
         leave.run();
     }
 
-    private Logs walReader(Address host, String dataDirectory, Duration deadline) {
-        return new Logs(redaction, link(host), dataDirectory, look.walDirectory(host), Deadline.in(deadline));
+    private WalReader walReader(Address host, String dataDirectory, Duration deadline) {
+        return new WalReader(
+                redaction, connectionFor(host), dataDirectory, observer.walDirectory(host), Deadline.after(deadline));
     }
 
-    private SshConnection link(Action.OnHost action) {
-        return action.effects().pace() == Effects.Pace.COPIES_DATA ? linkForData(action.host()) : link(action.host());
+    private SshConnection connectionFor(Action.OnHost action) {
+        return action.effects().pace() == Effects.Pace.COPIES_DATA
+                ? dataConnectionFor(action.host())
+                : connectionFor(action.host());
     }
 
-    private SshConnection link(Address host) {
-        return links.computeIfAbsent(
+    private SshConnection connectionFor(Address host) {
+        return connections.computeIfAbsent(
                 dialed.getOrDefault(host, host),
-                address -> shared.connection(settings.login(address), SharedSsh.Lane.COMMANDS));
+                address -> shared.newConnection(settings.loginFor(address), SshConnectionFactory.Purpose.COMMANDS));
     }
 
-    private SshConnection linkForData(Address host) {
-        return linksForData.computeIfAbsent(
+    private SshConnection dataConnectionFor(Address host) {
+        return dataConnections.computeIfAbsent(
                 dialed.getOrDefault(host, host),
-                address -> shared.connection(settings.login(address), SharedSsh.Lane.DATA));
+                address -> shared.newConnection(settings.loginFor(address), SshConnectionFactory.Purpose.DATA));
     }
 }

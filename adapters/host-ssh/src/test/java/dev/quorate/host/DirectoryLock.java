@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /// Locks a directory, as another of our scripts does while it works there.
-final class DirectoryLock implements AutoCloseable {
+public final class DirectoryLock implements AutoCloseable {
     private final Process process;
 
-    DirectoryLock(Path directory) throws IOException {
+    public DirectoryLock(Path directory) throws IOException {
         process = new ProcessBuilder("sh", "-c", "exec 9< \"$0\"; flock 9; echo locked; read end", directory.toString())
                 .start();
         if (process.inputReader().readLine() == null) {

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 
 /// What the hosts of the lab really answered (Debian 12, systemd 252, etcd 3.4.23); the discovery token is
 /// made up.
-final class Fixtures {
+public final class Fixtures {
     private Fixtures() {}
 
     /// Returns busctl's reply to GetAll. Each property is `NAME TYPE VALUES`, with `'` for the quotes of its strings.
-    static String reply(String... properties) {
+    public static String reply(String... properties) {
         return "a{sv} " + properties.length
                 + Stream.of(properties)
                         .map(property -> " \"" + property.replace('\'', '"').replaceFirst(" ", "\" "))
@@ -20,12 +20,12 @@ final class Fixtures {
     }
 
     /// Returns the property ExecStart for `reply`.
-    static String execStart(String... words) {
+    public static String execStart(String... words) {
         return "ExecStart a(sasbttttuii) 1 '" + words[0] + "' " + words.length + " '" + String.join("' '", words)
                 + "' false 0 0 0 0 0 0 0";
     }
 
-    static String text(String name) {
+    public static String text(String name) {
         try (var stream = Fixtures.class.getResourceAsStream("/dev/quorate/host/" + name)) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package dev.quorate.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.testing.Await;
+import dev.quorate.host.script.HostScript;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ final class JournalFollowerTest {
         var asked = new CountDownLatch(1);
         var second = new CountDownLatch(2);
         host.behave(shell -> {
-            if (shell.line().contains(Script.JOURNAL_REST.title())) {
+            if (shell.line().contains(HostScript.JOURNAL_REST.title())) {
                 asked.countDown();
                 Await.latch("the second line is handed on", second);
                 shell.say(entry("s=a;i=1", "\"one\"") + entry("s=a;i=2", "\"two\"") + entry("s=a;i=3", "\"three\""));

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// A cluster of one real etcd on this machine's loopback, asked over its HTTP gateway.
-final class RealMember implements AutoCloseable {
+public final class RealMember implements AutoCloseable {
     private static final int LOWEST_PORT = 20_000;
     private static final int HIGHEST_PORT = 32_000;
     private static final Duration NO_ANSWER = Duration.ofMillis(500);
@@ -43,7 +43,7 @@ final class RealMember implements AutoCloseable {
     private Process process;
 
     /// `snapshotCount`: etcd takes a snapshot each time that many entries were applied.
-    RealMember(Path data, int snapshotCount, String... more) throws IOException, InterruptedException {
+    public RealMember(Path data, int snapshotCount, String... more) throws IOException, InterruptedException {
         this.data = data;
         this.snapshotCount = snapshotCount;
         this.more = List.of(more);
@@ -51,7 +51,7 @@ final class RealMember implements AutoCloseable {
     }
 
     /// Joins the cluster of `voter` as a learner.
-    RealMember(Path data, RealMember voter) throws IOException, InterruptedException {
+    public RealMember(Path data, RealMember voter) throws IOException, InterruptedException {
         this.data = data;
         snapshotCount = voter.snapshotCount;
         more = List.of("--initial-cluster-state=existing", "--initial-cluster=first=" + voter.peer + ",node1=" + peer);
@@ -59,7 +59,7 @@ final class RealMember implements AutoCloseable {
         start();
     }
 
-    void promote(RealMember learner) throws IOException, InterruptedException {
+    public void promote(RealMember learner) throws IOException, InterruptedException {
         var id = learner.post("/v3/maintenance/status", "{}")
                 .path("header")
                 .path("member_id")
@@ -75,9 +75,9 @@ final class RealMember implements AutoCloseable {
     }
 
     /// What a member says of itself: `raftIndex` is the last index that is committed.
-    record Status(long raftTerm, long raftIndex, long revision, long dbBytes, Version version) {}
+    public record Status(long raftTerm, long raftIndex, long revision, long dbBytes, Version version) {}
 
-    void start(String... flags) throws IOException, InterruptedException {
+    public void start(String... flags) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(new ArrayList<>(List.of(
                 EtcdBinary.path().toString(),
                 "--name=node1",
@@ -100,7 +100,7 @@ final class RealMember implements AutoCloseable {
 
     /// Adds a voter that never starts, so that nothing is committed any more. While this member still leads, asks for
     /// its own removal and then for a write. Both get into its log, and neither gets an answer.
-    void leaveWithoutQuorum(String key, byte[] value) throws IOException, InterruptedException {
+    public void leaveWithoutQuorum(String key, byte[] value) throws IOException, InterruptedException {
         var own = post("/v3/maintenance/status", "{}")
                 .path("header")
                 .path("member_id")
@@ -113,7 +113,7 @@ final class RealMember implements AutoCloseable {
                         + "\"}");
     }
 
-    void addAbsentVoter() throws IOException, InterruptedException {
+    public void addAbsentVoter() throws IOException, InterruptedException {
         post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + freePort() + "\"]}");
     }
 
@@ -141,7 +141,7 @@ final class RealMember implements AutoCloseable {
                 .orElseThrow();
     }
 
-    void put(String key, byte[] value) throws IOException, InterruptedException {
+    public void put(String key, byte[] value) throws IOException, InterruptedException {
         post(
                 "/v3/kv/put",
                 "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\",\"value\":\"" + base64(value)
@@ -157,13 +157,13 @@ final class RealMember implements AutoCloseable {
     }
 
     /// Empty bytes for a key that is not there.
-    byte[] get(String key) throws IOException, InterruptedException {
+    public byte[] get(String key) throws IOException, InterruptedException {
         var answer = post("/v3/kv/range", "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\"}");
         return Base64.getDecoder()
                 .decode(answer.path("kvs").path(0).path("value").asText());
     }
 
-    Status status() throws IOException, InterruptedException {
+    public Status status() throws IOException, InterruptedException {
         var answer = post("/v3/maintenance/status", "{}");
         return new Status(
                 answer.path("raftTerm").asLong(),
@@ -173,16 +173,16 @@ final class RealMember implements AutoCloseable {
                 Version.parse(answer.path("version").asText()).orElseThrow());
     }
 
-    void delete(String key) throws IOException, InterruptedException {
+    public void delete(String key) throws IOException, InterruptedException {
         post("/v3/kv/deleterange", "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\"}");
     }
 
-    void compact(long revision) throws IOException, InterruptedException {
+    public void compact(long revision) throws IOException, InterruptedException {
         post("/v3/kv/compaction", "{\"revision\":\"" + revision + "\",\"physical\":true}");
     }
 
     /// What `snapshot status` says of the database of a stopped member.
-    long revisionByTool() throws IOException, InterruptedException {
+    public long revisionByTool() throws IOException, InterruptedException {
         var tool = new ProcessBuilder(
                 EtcdBinary.etcdctl().toString(),
                 "snapshot",
@@ -197,16 +197,16 @@ final class RealMember implements AutoCloseable {
     }
 
     /// Stops the member as systemd does, so that its state is on disk afterward.
-    void stop() {
+    public void stop() {
         process.destroy();
         process.onExit().join();
     }
 
-    String clientUrl() {
+    public String clientUrl() {
         return client;
     }
 
-    void kill() {
+    public void kill() {
         process.destroyForcibly().onExit().join();
     }
 

@@ -9,6 +9,9 @@ import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptCommand;
+import dev.quorate.host.wal.WalHeader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -157,10 +160,10 @@ final class RestoreDataTest {
         var words = words(made());
         words.set(
                 words.size() - 1,
-                WalHead.metadata(
+                WalHeader.encodeMetadata(
                         RestoredIds.of(named("node1", "http://10.0.1.1:2380")).orElseThrow()));
         assertNo(
-                ScriptResult.of(Script.RESTORE_DATA, words.toArray(String[]::new)),
+                ScriptResult.of(HostScript.RESTORE_DATA, words.toArray(String[]::new)),
                 "made another member than was planned");
         assertThat(names()).containsExactly("restore.db");
     }
@@ -195,7 +198,7 @@ final class RestoreDataTest {
     void while_another_command_of_ours_works_there_it_waits_as_long_as_it_may() throws Exception {
         try (var other = new DirectoryLock(data)) {
             assertThat(other).isNotNull();
-            var command = Command.of(Script.RESTORE_DATA, HostActions.words(made()));
+            var command = ScriptCommand.of(HostScript.RESTORE_DATA, HostActionRunner.restoreArguments(made()));
             assertThat(ScriptResult.of(command, ScriptResult.SHORT).status()).isEqualTo(124);
         }
         assertThat(names()).containsExactly("restore.db");
@@ -207,7 +210,8 @@ final class RestoreDataTest {
         try (var disk = new SmallDisk(data, 4)) {
             Files.copy(snapshot, data.resolve("restore.db"));
             var ran = ScriptResult.of(
-                    disk, Command.of(Script.RESTORE_DATA, words(made()).toArray(String[]::new)));
+                    disk,
+                    ScriptCommand.of(HostScript.RESTORE_DATA, words(made()).toArray(String[]::new)));
             assertThat(ran.status()).as(ran.err()).isEqualTo(3);
             assertThat(names()).containsExactly("restore.db");
         }
@@ -232,23 +236,23 @@ final class RestoreDataTest {
     }
 
     private static List<String> words(Action.RestoreData made) {
-        return Arrays.asList(HostActions.words(made));
+        return Arrays.asList(HostActionRunner.restoreArguments(made));
     }
 
     private ScriptResult with(int word, String other) throws IOException, InterruptedException {
         var words = words(made());
         words.set(word, other);
-        return ScriptResult.of(Script.RESTORE_DATA, words.toArray(String[]::new));
+        return ScriptResult.of(HostScript.RESTORE_DATA, words.toArray(String[]::new));
     }
 
     private static ScriptResult restore(Action.RestoreData made) throws IOException, InterruptedException {
-        return ScriptResult.of(Script.RESTORE_DATA, HostActions.words(made));
+        return ScriptResult.of(HostScript.RESTORE_DATA, HostActionRunner.restoreArguments(made));
     }
 
     private WalIdentity identity() throws IOException {
         var log = data.resolve("member/wal/0000000000000000-0000000000000000.wal");
         try (var in = Files.newInputStream(log)) {
-            return WalHead.read(in.readNBytes(256)).orElseThrow();
+            return WalHeader.readIdentity(in.readNBytes(256)).orElseThrow();
         }
     }
 

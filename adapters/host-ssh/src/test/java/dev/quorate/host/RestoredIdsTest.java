@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.host.wal.WalHeader;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
@@ -48,7 +49,8 @@ final class RestoredIdsTest {
     void ids_are_written_as_they_are_read() {
         for (var value : new long[] {1, 127, 128, 0x6f9b8372faf6e161L, -1}) {
             var identity = new WalIdentity(new MemberId(value), new ClusterId(~value));
-            assertThat(WalHead.read(log(WalHead.metadata(identity)))).contains(identity);
+            assertThat(WalHeader.readIdentity(log(WalHeader.encodeMetadata(identity))))
+                    .contains(identity);
         }
     }
 

@@ -2,6 +2,9 @@ package dev.quorate.host;
 
 import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.testing.Await;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptCommand;
+import dev.quorate.host.ssh.ReadySignal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,25 +12,25 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /// The result of a script that ran locally, with the exact line that sshd would pass to a login shell.
-record ScriptResult(int status, String out, String err) {
+public record ScriptResult(int status, String out, String err) {
     /// For a script that is meant to run out of time.
-    static final Duration SHORT = Duration.ofMillis(900);
+    public static final Duration SHORT = Duration.ofMillis(900);
 
-    static ScriptResult of(Script script, String... arguments) throws IOException, InterruptedException {
-        return of(Command.of(script, arguments), Await.DEADLINE);
+    public static ScriptResult of(HostScript script, String... arguments) throws IOException, InterruptedException {
+        return of(ScriptCommand.of(script, arguments), Await.DEADLINE);
     }
 
-    static ScriptResult of(Command command, Duration time) throws IOException, InterruptedException {
-        return ofLine(command.line("root", time), process -> feed(process, command));
+    public static ScriptResult of(ScriptCommand command, Duration time) throws IOException, InterruptedException {
+        return ofLine(command.toShellLine("root", time), process -> feed(process, command));
     }
 
-    static ScriptResult of(SmallDisk disk, Command command) throws IOException, InterruptedException {
-        return ofLine(disk.limits(command.line("root", Await.DEADLINE)), process -> feed(process, command));
+    public static ScriptResult of(SmallDisk disk, ScriptCommand command) throws IOException, InterruptedException {
+        return ofLine(disk.limits(command.toShellLine("root", Await.DEADLINE)), process -> feed(process, command));
     }
 
     /// Runs the command with a stdin that stays open and delivers no data.
-    static ScriptResult unfed(Command command, Duration time) throws IOException, InterruptedException {
-        return ofLine(command.line("root", time), process -> {
+    public static ScriptResult unfed(ScriptCommand command, Duration time) throws IOException, InterruptedException {
+        return ofLine(command.toShellLine("root", time), process -> {
             begin(process);
             process.onExit().join();
         });
@@ -37,7 +40,7 @@ record ScriptResult(int status, String out, String err) {
             throws IOException, InterruptedException {
         var process = new ProcessBuilder("sh", "-c", line).start();
         var feeder = Thread.ofVirtual().start(() -> feeding.accept(process));
-        new Readiness().from(process.getInputStream());
+        new ReadySignal().readFrom(process.getInputStream());
         var out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         var err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         var status = process.waitFor();
@@ -54,9 +57,9 @@ record ScriptResult(int status, String out, String err) {
         }
     }
 
-    private static void feed(Process process, Command command) {
+    private static void feed(Process process, ScriptCommand command) {
         try (var stdin = process.getOutputStream()) {
-            command.feed(stdin, Await.DEADLINE);
+            command.writeStdin(stdin, Await.DEADLINE);
         } catch (IOException e) {
             // A script that ends without reading all input reports the reason itself.
         }

@@ -2,6 +2,8 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.testing.Await;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.ssh.SshSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,8 +30,8 @@ import org.apache.sshd.server.command.Command;
 import org.apache.sshd.server.session.ServerSession;
 
 /// A host whose sshd is real, on a port of the loopback, and whose commands answer as a test says.
-final class ScriptedHost implements AutoCloseable {
-    static final Address ADDRESS = new Address("127.0.0.1");
+public final class ScriptedHost implements AutoCloseable {
+    public static final Address ADDRESS = new Address("127.0.0.1");
 
     private final Path directory;
     private final KeyPair userKey = keyPair();
@@ -41,7 +43,7 @@ final class ScriptedHost implements AutoCloseable {
     private SshServer server;
     private int port;
 
-    ScriptedHost(Path directory) throws IOException {
+    public ScriptedHost(Path directory) throws IOException {
         this.directory = directory;
         try (var file = Files.newOutputStream(privateKey())) {
             OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(userKey, "test", null, file);
@@ -54,30 +56,30 @@ final class ScriptedHost implements AutoCloseable {
     }
 
     /// What a command does. Runs on a thread of its own.
-    interface Behavior {
+    public interface Behavior {
         void run(Shell shell) throws IOException;
     }
 
     /// The host's side of one command.
-    record Shell(
+    public record Shell(
             String line, InputStream in, OutputStream out, OutputStream err, ExitCallback end, ChannelSession channel) {
-        void say(String text) throws IOException {
+        public void say(String text) throws IOException {
             out.write(text.getBytes(StandardCharsets.UTF_8));
             out.flush();
         }
 
-        void complain(String text) throws IOException {
+        public void complain(String text) throws IOException {
             err.write(text.getBytes(StandardCharsets.UTF_8));
             err.flush();
         }
 
-        void exit(int status) {
+        public void exit(int status) {
             end.onExit(status);
         }
 
         /// Waits for the go-ahead, as every action does before it begins.
         private void awaitWord() throws IOException {
-            if (line.contains(Script.READY.text())) {
+            if (line.contains(HostScript.READY.text())) {
                 say("\0");
                 var next = in.read();
                 while (next >= 0 && next != '\n') {
@@ -87,7 +89,7 @@ final class ScriptedHost implements AutoCloseable {
         }
 
         /// Runs the line in a real shell that finds programs in `path`; `pump` handles the incoming bytes.
-        void runForReal(String path, Pump pump) throws IOException {
+        public void runForReal(String path, Pump pump) throws IOException {
             var builder = new ProcessBuilder("sh", "-c", line);
             builder.environment().put("PATH", path);
             var process = builder.start();
@@ -121,29 +123,29 @@ final class ScriptedHost implements AutoCloseable {
         }
 
         /// Breaks the connection like a power loss, except that the client is notified.
-        void breakConnection() throws IOException {
+        public void breakConnection() throws IOException {
             channel.getSession().close(true);
         }
     }
 
-    interface Pump {
+    public interface Pump {
         void to(OutputStream stdin) throws IOException;
     }
 
     /// Sets what a command does after it gets the go-ahead.
-    void behave(Behavior next) {
+    public void behave(Behavior next) {
         behaveFromTheStart(shell -> {
             shell.awaitWord();
             next.run(shell);
         });
     }
 
-    void behaveFromTheStart(Behavior next) {
+    public void behaveFromTheStart(Behavior next) {
         behavior = next;
     }
 
     /// Logs `hosts` in ahead, so that a short timeout is not spent on the login. Adds nothing to `lines`.
-    void connect(SshHosts hosts) {
+    public void connect(SshHosts hosts) {
         var before = behavior;
         behavior = shell -> shell.exit(0);
         var _ = hosts.observe(ADDRESS, Optional.empty(), Await.DEADLINE);
@@ -152,50 +154,50 @@ final class ScriptedHost implements AutoCloseable {
     }
 
     /// Decides whether a client with our key may log in.
-    interface Porter {
+    public interface Porter {
         boolean letsIn(ServerSession session);
     }
 
-    void hire(Porter next) {
+    public void hire(Porter next) {
         porter = next;
     }
 
     /// The lines that were handed to the login shell so far.
-    List<String> lines() {
+    public List<String> lines() {
         return lines;
     }
 
-    int logins() {
+    public int logins() {
         return logins.get();
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
-    Path privateKey() {
+    public Path privateKey() {
         return directory.resolve("key");
     }
 
-    Path knownHosts() {
+    public Path knownHosts() {
         return directory.resolve("known_hosts");
     }
 
-    SshSettings settings() {
+    public SshSettings settings() {
         return new SshSettings("core", privateKey(), knownHosts(), port, Map.of());
     }
 
-    void pinAnotherKey() throws IOException {
+    public void pinAnotherKey() throws IOException {
         pin(keyPair());
     }
 
     /// Restarts the host with these keys. A client sees the one whose type it asks for first.
-    void has(List<KeyPair> keys) throws IOException {
+    public void has(List<KeyPair> keys) throws IOException {
         hostKeys = List.copyOf(keys);
         restart();
     }
 
-    void restart() throws IOException {
+    public void restart() throws IOException {
         server.close(true).await();
         start(port);
     }

@@ -15,6 +15,8 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.testing.Await;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.ssh.SshSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -407,7 +409,7 @@ final class SshHostsTest {
         var looked = new CountDownLatch(1);
         var ended = new CountDownLatch(1);
         host.behave(shell -> {
-            if (shell.line().contains(Script.READY.text())) {
+            if (shell.line().contains(HostScript.READY.text())) {
                 shell.channel().getSession().addCloseFutureListener(_ -> ended.countDown());
                 shell.say("begun\n");
                 begun.countDown();
@@ -721,7 +723,7 @@ final class SshHostsTest {
                                 HOST,
                                 port,
                                 "core",
-                                SshSettings.Keys.in(host.privateKey()),
+                                SshSettings.Keys.ofFile(host.privateKey()),
                                 host.knownHosts(),
                                 Optional.empty())));
     }

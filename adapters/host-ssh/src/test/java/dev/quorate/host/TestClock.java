@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
 
 /// Always the same time, unless a test lets some pass; pauses are short.
-final class TestClock implements Clock {
+public final class TestClock implements Clock {
     private volatile Instant now = Instant.parse("2026-11-22T15:37:08Z");
 
     @Override
@@ -14,7 +14,7 @@ final class TestClock implements Clock {
         return now;
     }
 
-    void pass(Duration time) {
+    public void pass(Duration time) {
         now = now.plus(time);
     }
 

@@ -8,61 +8,61 @@ import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
 
 /// Writes a log as etcd does, independently of the code that reads it. `cut` begins the next file.
-final class WalWriter {
+public final class WalWriter {
     private final CRC32C checksum = new CRC32C();
     private ByteArrayOutputStream file = new ByteArrayOutputStream();
 
-    WalWriter() {
+    public WalWriter() {
         begin();
     }
 
-    WalWriter entry(long term, long index, int size) {
+    public WalWriter entry(long term, long index, int size) {
         var data = new byte[size];
         Arrays.fill(data, (byte) 'x');
         return entry(term, index, data);
     }
 
     /// Adds an incompressible entry.
-    WalWriter noise(long term, long index, int size) {
+    public WalWriter noise(long term, long index, int size) {
         var data = new byte[size];
         RandomGenerator.of("L64X128MixRandom").nextBytes(data);
         return entry(term, index, data);
     }
 
-    WalWriter entry(long term, long index, byte[] data) {
+    public WalWriter entry(long term, long index, byte[] data) {
         return record(2, message(0x10, term, 0x18, index).bytes(0x22, data));
     }
 
-    WalWriter state(long term, long commit) {
+    public WalWriter state(long term, long commit) {
         return record(3, message(0x08, term, 0x10, 77).number(0x18, commit));
     }
 
-    WalWriter snapshot(long index, long term) {
+    public WalWriter snapshot(long index, long term) {
         return record(5, message(0x08, index, 0x10, term));
     }
 
-    WalWriter unknown() {
+    public WalWriter unknown() {
         return record(6, message(0x08, 1, 0x10, 1));
     }
 
-    WalWriter zeros(int count) {
+    public WalWriter zeros(int count) {
         file.writeBytes(new byte[count]);
         return this;
     }
 
     /// Begins the next file as etcd does, and returns the previous one.
-    byte[] cut() {
+    public byte[] cut() {
         var bytes = file.toByteArray();
         file = new ByteArrayOutputStream();
         begin();
         return bytes;
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return file.toByteArray();
     }
 
-    int size() {
+    public int size() {
         return file.size();
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.check;
 
 import dev.quorate.deploy.config.Configuration;
-import dev.quorate.host.UserCertificate;
+import dev.quorate.host.ssh.SshUserCertificate;
 import java.time.Instant;
 import java.util.List;
 
@@ -14,7 +14,7 @@ final class SshCertificateCheck {
                 .flatMap(cluster -> cluster.sshKeys().stream())
                 .flatMap(keys -> keys.key().stream())
                 .distinct()
-                .flatMap(key -> UserCertificate.flawBeside(key.path(), now).stream())
+                .flatMap(key -> SshUserCertificate.findProblemBeside(key.path(), now).stream())
                 .map(flaw -> CheckLine.warn(
                         "ssh: " + flaw, "get a new certificate, or delete this one; until then I offer the plain key"))
                 .toList();

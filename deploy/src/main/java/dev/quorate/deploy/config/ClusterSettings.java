@@ -3,7 +3,7 @@ package dev.quorate.deploy.config;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.host.SshTunnel;
+import dev.quorate.host.ssh.SshTunnel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public record ClusterSettings(
             int port,
             Optional<Address> address,
             List<JumpHost> jumps,
-            Optional<SshTunnel.End> tunnel) {
+            Optional<SshTunnel.ExitPoint> tunnel) {
         public Ssh {
             jumps = List.copyOf(jumps);
         }

@@ -8,7 +8,7 @@ import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import dev.quorate.deploy.yaml.YamlSection;
-import dev.quorate.host.SshTunnel;
+import dev.quorate.host.ssh.SshTunnel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class SshSection {
         var section = field.asSection(KEYS);
         var user = field.readOrElse(() -> readUser(section.require("user", "core")), "core");
         var port = section.read("port", SshSection::readPort, STANDARD_PORT);
-        var tunnel = section.read("tunnel", SshSection::readTunnel, Optional.<SshTunnel.End>empty());
+        var tunnel = section.read("tunnel", SshSection::readTunnel, Optional.<SshTunnel.ExitPoint>empty());
         var configErrors = new ConfigErrors();
         var keys = configErrors.tryRead(() -> readKeys(section));
         var knownHosts = configErrors.tryRead(
@@ -51,7 +51,7 @@ final class SshSection {
         configErrors.throwIfAny();
         var direct = new Ssh(user, keys.get(), knownHosts.get(), port, Optional.empty(), List.of(), tunnel);
         var jumps = section.find("jump").map(at -> readJumps(at, direct)).orElse(List.of());
-        if (jumps.isEmpty() && tunnel.equals(Optional.of(SshTunnel.End.JUMP))) {
+        if (jumps.isEmpty() && tunnel.equals(Optional.of(SshTunnel.ExitPoint.JUMP))) {
             throw section.require("tunnel", "jump").error("there is no jump host; add jump, or write host or loopback");
         }
         return new Ssh(user, keys.get(), knownHosts.get(), port, Optional.empty(), jumps, tunnel);
@@ -149,12 +149,12 @@ final class SshSection {
                 standard.knownHosts());
     }
 
-    private static Optional<SshTunnel.End> readTunnel(YamlField field) {
+    private static Optional<SshTunnel.ExitPoint> readTunnel(YamlField field) {
         var wanted = "jump, host, loopback or none";
         return switch (field.asText(wanted).toLowerCase(Locale.ROOT)) {
-            case "jump" -> Optional.of(SshTunnel.End.JUMP);
-            case "host" -> Optional.of(SshTunnel.End.HOST);
-            case "loopback" -> Optional.of(SshTunnel.End.LOOPBACK);
+            case "jump" -> Optional.of(SshTunnel.ExitPoint.JUMP);
+            case "host" -> Optional.of(SshTunnel.ExitPoint.HOST);
+            case "loopback" -> Optional.of(SshTunnel.ExitPoint.LOOPBACK);
             case "none" -> Optional.empty();
             default -> throw field.error("not the end of a tunnel; write " + wanted);
         };

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.lint;
 
-import dev.quorate.host.SettingsFile;
+import dev.quorate.host.reading.EnvironmentFileParser;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -29,7 +29,7 @@ record EnvironmentFile(String label, String name, String text) {
     }
 
     Map<String, String> parseVariables() {
-        return SettingsFile.read(text);
+        return EnvironmentFileParser.parse(text);
     }
 
     /// Without its unit it is judged with the flags that usual units take from it.

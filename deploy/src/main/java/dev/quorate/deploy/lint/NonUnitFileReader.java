@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.deploy.check.CheckLine;
-import dev.quorate.host.SettingsFile;
+import dev.quorate.host.reading.EnvironmentFileParser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +66,7 @@ record NonUnitFileReader(String label) {
                 .map(String::strip)
                 .filter(line -> !line.startsWith("#"))
                 .toList();
-        var variables = SettingsFile.read(lines.stream()
+        var variables = EnvironmentFileParser.parse(lines.stream()
                 .filter(line -> line.startsWith("export ETCD_"))
                 .map(line -> line.substring("export ".length()))
                 .collect(Collectors.joining("\n")));

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.host.SshTunnel;
+import dev.quorate.host.ssh.SshTunnel;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /// `from=` gets the address that this host really sees.
 ///
 /// - `user`: an existing login to use, in place of a user of the bot's own
-record AccessGrantScript(String publicKey, Optional<String> user, List<Url> endpoints, Optional<SshTunnel.End> tunnel) {
+record AccessGrantScript(
+        String publicKey, Optional<String> user, List<Url> endpoints, Optional<SshTunnel.ExitPoint> tunnel) {
     /// Not `quorate`, because the package's service has that name and must not get sudo.
     static final String ON_HOSTS = "quorate-bot";
 
@@ -38,9 +39,9 @@ record AccessGrantScript(String publicKey, Optional<String> user, List<Url> endp
                                 .add(hop.hostAndPort()));
             }
             host.jump()
-                    .filter(_ -> tunnel.equals(Optional.of(SshTunnel.End.JUMP)))
+                    .filter(_ -> tunnel.equals(Optional.of(SshTunnel.ExitPoint.JUMP)))
                     .map(targets::get)
-                    .ifPresent(places -> places.addAll(dialedAddresses(SshTunnel.End.JUMP)));
+                    .ifPresent(places -> places.addAll(dialedAddresses(SshTunnel.ExitPoint.JUMP)));
         }
         // One line for each jump host, however the members name it: sshd heeds only the first line of a key.
         var byPlace = new LinkedHashMap<String, Set<String>>();
@@ -72,8 +73,8 @@ record AccessGrantScript(String publicKey, Optional<String> user, List<Url> endp
     }
 
     private String hostScript() {
-        var keyLine = authorizedKeyLine(tunnel.filter(end -> end != SshTunnel.End.JUMP)
-                .map(end -> forwardingOptions(dialedAddresses(end)))
+        var keyLine = authorizedKeyLine(tunnel.filter(exitPoint -> exitPoint != SshTunnel.ExitPoint.JUMP)
+                .map(exitPoint -> forwardingOptions(dialedAddresses(exitPoint)))
                 .orElse(""));
         return user.isPresent()
                 ? keyLine + " | (" + APPEND + "); [ $USER = root ] || sudo -kn true || "
@@ -105,9 +106,9 @@ record AccessGrantScript(String publicKey, Optional<String> user, List<Url> endp
                 .collect(Collectors.joining("", ",port-forwarding", ""));
     }
 
-    private Set<String> dialedAddresses(SshTunnel.End end) {
+    private Set<String> dialedAddresses(SshTunnel.ExitPoint exitPoint) {
         return endpoints.stream()
-                .map(end::dialing)
+                .map(exitPoint::targetFor)
                 .map(url -> SshRoute.hostAndPort(url.address(), url.port()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }

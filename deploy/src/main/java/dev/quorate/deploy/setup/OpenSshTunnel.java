@@ -2,7 +2,7 @@ package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.SshTunnelPort;
-import dev.quorate.host.SshTunnel;
+import dev.quorate.host.ssh.SshTunnel;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,22 +26,22 @@ final class OpenSshTunnel implements SshTunnelPort {
 
     private final OpenSsh ssh;
     private final SshRouteFinder routes;
-    private final SshTunnel.End end;
+    private final SshTunnel.ExitPoint exitPoint;
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
 
-    OpenSshTunnel(OpenSsh ssh, SshRouteFinder routes, SshTunnel.End end) {
+    OpenSshTunnel(OpenSsh ssh, SshRouteFinder routes, SshTunnel.ExitPoint exitPoint) {
         this.ssh = ssh;
         this.routes = routes;
-        this.end = end;
+        this.exitPoint = exitPoint;
     }
 
-    SshTunnel.End end() {
-        return end;
+    SshTunnel.ExitPoint end() {
+        return exitPoint;
     }
 
     @Override
     public Url remoteUrl(Url endpoint) {
-        return end.dialing(endpoint);
+        return exitPoint.targetFor(endpoint);
     }
 
     /// Each connection logs in by itself, so there is nothing to wait for.
@@ -53,7 +53,7 @@ final class OpenSshTunnel implements SshTunnelPort {
     public Socket open(Url endpoint, Duration deadline) throws IOException {
         try {
             var route = routes.findRoute(endpoint.address());
-            var from = (end == SshTunnel.End.JUMP ? route.jump() : Optional.of(route))
+            var from = (exitPoint == SshTunnel.ExitPoint.JUMP ? route.jump() : Optional.of(route))
                     .orElseThrow(() -> new SshTunnelPort.Closed(
                             "your ssh has no ProxyJump for " + route.login().name()));
             var far = remoteUrl(endpoint);

@@ -6,7 +6,7 @@ import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.host.SshTunnel;
+import dev.quorate.host.ssh.SshTunnel;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -240,7 +240,7 @@ public final class SetupWizard {
                 .build(pinned));
     }
 
-    private static Optional<SshTunnel.End> tunnelOf(ClusterDiscovery.FoundCluster found) {
+    private static Optional<SshTunnel.ExitPoint> tunnelOf(ClusterDiscovery.FoundCluster found) {
         return found.access()
                 .tunnel()
                 .flatMap(way -> way instanceof OpenSshTunnel own ? Optional.of(own.end()) : Optional.empty());
@@ -267,7 +267,8 @@ public final class SetupWizard {
                 "With a login that may use sudo I repair the hosts myself.");
     }
 
-    private void writeLogins(List<SshRoute> hosts, Optional<SshTunnel.End> tunnel, String key, String knownHosts) {
+    private void writeLogins(
+            List<SshRoute> hosts, Optional<SshTunnel.ExitPoint> tunnel, String key, String knownHosts) {
         var usual = hosts.stream()
                 .filter(host -> host.jump().isPresent())
                 .findFirst()
@@ -280,7 +281,8 @@ public final class SetupWizard {
         if (usual.jump().isPresent()) {
             writeKey("      jump: " + formatJumps(usual), "The jump hosts, from this machine outward.");
         }
-        tunnel.ifPresent(end -> writeKey("      tunnel: " + end.word(), "etcd's API goes through SSH too."));
+        tunnel.ifPresent(
+                exitPoint -> writeKey("      tunnel: " + exitPoint.configValue(), "etcd's API goes through SSH too."));
         writeKey(
                 hosts.stream()
                         .flatMap(host -> formatOverrides(host, usual).stream())

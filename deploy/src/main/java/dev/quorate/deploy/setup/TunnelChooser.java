@@ -2,7 +2,7 @@ package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.SshTunnelPort;
-import dev.quorate.host.SshTunnel;
+import dev.quorate.host.ssh.SshTunnel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -20,10 +20,11 @@ final class TunnelChooser {
     static List<Optional<SshTunnelPort>> choose(
             List<Url> urls, SetupWizard.Choices choices, OpenSsh ssh, SshRouteFinder routes)
             throws SetupException, InterruptedException {
-        var ends = List.of(SshTunnel.End.values());
+        var ends = List.of(SshTunnel.ExitPoint.values());
         if (choices.tunnel().isPresent()) {
             ends = ends.stream()
-                    .filter(end -> end.word().equals(choices.tunnel().get()))
+                    .filter(exitPoint ->
+                            exitPoint.configValue().equals(choices.tunnel().get()))
                     .toList();
         } else if (choices.noSsh()
                 || routes.findRoute(urls.getFirst().address()).jump().isEmpty()
@@ -33,7 +34,7 @@ final class TunnelChooser {
         return ends.isEmpty()
                 ? List.of(Optional.empty())
                 : ends.stream()
-                        .map(end -> Optional.<SshTunnelPort>of(new OpenSshTunnel(ssh, routes, end)))
+                        .map(exitPoint -> Optional.<SshTunnelPort>of(new OpenSshTunnel(ssh, routes, exitPoint)))
                         .toList();
     }
 

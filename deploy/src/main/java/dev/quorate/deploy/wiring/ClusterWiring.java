@@ -14,9 +14,9 @@ import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.SharedEventLoops;
-import dev.quorate.host.SharedSsh;
 import dev.quorate.host.SshHosts;
-import dev.quorate.host.SshTunnel;
+import dev.quorate.host.ssh.SshConnectionFactory;
+import dev.quorate.host.ssh.SshTunnel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /// Creates the connections to a cluster from its configuration, without opening them. `folder` is the bot's own, where
 /// snapshots are saved. All output from etcd and hosts passes through `redaction`.
-public record ClusterWiring(Path folder, Clock clock, Redactor redaction, SharedEventLoops loops, SharedSsh shared)
+public record ClusterWiring(
+        Path folder, Clock clock, Redactor redaction, SharedEventLoops loops, SshConnectionFactory shared)
         implements ClusterConnector {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterWiring.class);
 
@@ -36,7 +37,11 @@ public record ClusterWiring(Path folder, Clock clock, Redactor redaction, Shared
         redaction.addSecrets(BotSecrets.readAll(configuration));
         LogRedactor.install(redaction);
         return new ClusterWiring(
-                configuration.store().folder(), clock, redaction, new SharedEventLoops(), new SharedSsh(clock));
+                configuration.store().folder(),
+                clock,
+                redaction,
+                new SharedEventLoops(),
+                new SshConnectionFactory(clock));
     }
 
     @Override
@@ -71,8 +76,8 @@ public record ClusterWiring(Path folder, Clock clock, Redactor redaction, Shared
 
     private Optional<SshTunnelPort> createTunnel(ClusterSettings cluster) {
         return cluster.ssh()
-                .flatMap(ssh ->
-                        ssh.tunnel().map(end -> new SshTunnel(SshSettingsFactory.of(cluster, ssh), end, shared)));
+                .flatMap(ssh -> ssh.tunnel()
+                        .map(exitPoint -> new SshTunnel(SshSettingsFactory.of(cluster, ssh), exitPoint, shared)));
     }
 
     private static EtcdAccess.Tls toTls(Tls tls) {

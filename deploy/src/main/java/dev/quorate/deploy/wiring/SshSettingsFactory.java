@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.host.SshSettings;
+import dev.quorate.host.ssh.SshSettings;
 import java.util.HashMap;
 import java.util.Optional;
 

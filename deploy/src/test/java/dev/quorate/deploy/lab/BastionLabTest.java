@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
-import dev.quorate.host.SshSettings;
-import dev.quorate.host.SshSettings.Keys;
+import dev.quorate.host.ssh.SshSettings;
+import dev.quorate.host.ssh.SshSettings.Keys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -138,7 +138,7 @@ final class BastionLabTest {
             authorize(Files.readString(folder.resolve(type + ".pub")));
             assertThat(refusal(new Keys(Optional.of(key), Optional.of(passphrase), Optional.empty())))
                     .isEmpty();
-            assertThat(refusal(Keys.in(key))).contains("cannot be used");
+            assertThat(refusal(Keys.ofFile(key))).contains("cannot be used");
         }
         var socket = folder.resolve("agent");
         var ofAgent = new Keys(Optional.empty(), Optional.empty(), Optional.of(socket));
@@ -158,7 +158,7 @@ final class BastionLabTest {
         shell("for name in trusted foreign; do ssh-keygen -qt ed25519 -N '' -f $name; done");
         authorize("cert-authority " + Files.readString(folder.resolve("trusted.pub")));
         for (var type : List.of("ed25519", "rsa")) {
-            var keys = Keys.in(folder.resolve(type));
+            var keys = Keys.ofFile(folder.resolve(type));
             var sign = "ssh-keygen -q -I bot -n core -s %s " + type + ".pub";
             shell("ssh-keygen -qt " + type + " -N '' -f " + type + "; " + sign.formatted("trusted"));
             assertThat(refusal(keys)).as(type).isEmpty();

@@ -12,7 +12,7 @@ import dev.quorate.core.port.HostPort;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
-import dev.quorate.host.SshSettings;
+import dev.quorate.host.ssh.SshSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

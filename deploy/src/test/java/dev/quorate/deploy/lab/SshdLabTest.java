@@ -13,7 +13,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
-import dev.quorate.host.SshSettings;
+import dev.quorate.host.ssh.SshSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

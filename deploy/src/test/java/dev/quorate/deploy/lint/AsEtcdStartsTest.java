@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.testing.Await;
-import dev.quorate.host.SettingsFile;
+import dev.quorate.host.reading.EnvironmentFileParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -96,7 +96,7 @@ final class AsEtcdStartsTest {
                 .collect(Collectors.joining())
                 // Whether a backslash continues a comment depends on systemd's version.
                 .replaceAll("([#;][^\r\n]*)\\\\([\r\n])", "$1\\\\x$2");
-        var ours = new HashMap<>(SettingsFile.read(text));
+        var ours = new HashMap<>(EnvironmentFileParser.parse(text));
         ours.keySet().removeIf(name -> !name.startsWith("ETCD_"));
         var theirs = bySystemd(text);
         // The generator, unlike a unit, passes over an empty value.

@@ -13,7 +13,7 @@ import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.etcd.connection.SharedEventLoops;
-import dev.quorate.host.SharedSsh;
+import dev.quorate.host.ssh.SshConnectionFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -49,7 +49,7 @@ final class BotTest {
                         new SystemClock(),
                         new Redactor(),
                         new SharedEventLoops(),
-                        new SharedSsh(new SystemClock())),
+                        new SshConnectionFactory(new SystemClock())),
                 new SystemClock());
         bot.start(() -> {});
         return bot;

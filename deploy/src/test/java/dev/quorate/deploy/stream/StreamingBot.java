@@ -17,7 +17,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.host.SshHosts;
-import dev.quorate.host.SshSettings;
+import dev.quorate.host.ssh.SshSettings;
 import dev.quorate.journal.SpoolFolder;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.journal.StateDisk;

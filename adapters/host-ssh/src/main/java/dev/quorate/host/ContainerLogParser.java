@@ -1,0 +1,44 @@
+package dev.quorate.host;
+
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Parses a container's log lines, `TIME STREAM F|P TEXT`. A reconnect resends old lines; their time identifies them.
+public final class ContainerLogParser {
+    private static final Pattern LINE = Pattern.compile("(?s)(\\d{4}-\\S{15,40}) std(?:out|err) [FP] ?(.*)");
+    private static final int MOST_AT_ONCE = 1000;
+
+    private final Set<String> ofLatest = new HashSet<>();
+    private Instant latest = Instant.EPOCH;
+
+    static boolean isContainerLine(String line) {
+        return LINE.matcher(line).matches();
+    }
+
+    /// Returns the line's text, unless it is a repeat or older than `from`.
+    public Optional<String> parseIfNew(String line, Instant from) {
+        var parts = LINE.matcher(line);
+        try {
+            return parts.matches() && isNew(Instant.parse(parts.group(1)), parts.group(2), from)
+                    ? Optional.of(parts.group(2))
+                    : Optional.empty();
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean isNew(Instant at, String text, Instant from) {
+        if (at.isBefore(from) || at.isBefore(latest)) {
+            return false;
+        }
+        if (at.isAfter(latest) || ofLatest.size() > MOST_AT_ONCE) {
+            ofLatest.clear();
+        }
+        latest = at;
+        return ofLatest.add(text);
+    }
+}

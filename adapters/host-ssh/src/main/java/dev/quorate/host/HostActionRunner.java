@@ -1,0 +1,288 @@
+package dev.quorate.host;
+
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.host.reading.SystemdWarnings;
+import dev.quorate.host.script.ActionOutput;
+import dev.quorate.host.script.CertificateScript;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptArguments;
+import dev.quorate.host.script.ScriptCommand;
+import dev.quorate.host.script.ScriptOutcome;
+import dev.quorate.host.ssh.Deadline;
+import dev.quorate.host.ssh.SshConnection;
+import dev.quorate.host.wal.WalHeader;
+import dev.quorate.host.wal.WalReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Runs actions on a host: picks the script and its arguments, and interprets the result.
+/// `walDirectory` is empty if the log is in the data directory.
+public record HostActionRunner(Redactor redaction, String walDirectory) {
+    /// What each of our scripts prints first.
+    private static final String BEGUN = "begun\n";
+
+    /// Exit statuses of our scripts.
+    private static final int NOTHING_CHANGED = 3;
+
+    private static final int HALF_DONE = 4;
+
+    /// Runs the action, and then the observation in the same SSH command.
+    Result run(Action.OnHost action, Optional<ScriptCommand> look, SshConnection connection, Deadline deadline) {
+        var fault = validate(action)
+                .or(() -> walDirectory.isEmpty() ? Optional.empty() : validateDataPath(walDirectory, "member"));
+        if (fault.isPresent()) {
+            return withoutObservation(
+                    new CallOutcome.Refused(fault.get() + "; nothing was sent to " + action.host() + "."));
+        }
+        var alone = action.as(Action.CommitLog.class)
+                .map(commit -> new WalReader(redaction, connection, commit.dataDirectory(), walDirectory, deadline)
+                        .readTail(commit.host())
+                        .map(tail -> tail.buildCommitCommand(commit.dataDirectory())))
+                .orElseGet(() -> Optional.of(buildCommand(action)));
+        if (alone.isEmpty()) {
+            return withoutObservation(new CallOutcome.NotNow(
+                    "The end of the log on " + action.host() + " cannot be read; nothing was changed."));
+        }
+        var command = look.map(alone.get()::thenObserve).orElse(alone.get());
+        return switch (connection.run(command.withWalDirectory(walDirectory), deadline)) {
+            case ScriptOutcome.NotSent(_, var why, var instead) ->
+                withoutObservation(
+                        new CallOutcome.Refused(action.host() + ": " + why + "; nothing was changed. " + instead));
+            case ScriptOutcome.Lost(var obstacle, var why) ->
+                withoutObservation(new CallOutcome.Unknown(
+                        action.host() + ": " + why + (obstacle == Obstacle.TIMEOUT ? "" : " before the answer came")));
+            case ScriptOutcome.Exited exited -> {
+                var split = ActionOutput.of(exited);
+                yield new Result(toOutcome(action, connection, split.act()), split.observation(), exited.took());
+            }
+        };
+    }
+
+    private static Result withoutObservation(CallOutcome outcome) {
+        return new Result(outcome, "", Duration.ZERO);
+    }
+
+    /// The outcome of an action, and the output of the observation after it.
+    record Result(CallOutcome outcome, String observation, Duration took) {}
+
+    /// Validates the values once more just before sending, although they are typed and come from our own
+    /// observations.
+    private static Optional<String> validate(Action.OnHost action) {
+        return switch (action) {
+            case Action.Fence(_, var unit) -> validateUnit(unit);
+            case Action.StopMember(_, var unit, _) -> validateUnit(unit);
+            case Action.UnmaskAndStart(_, var unit) -> validateUnit(unit);
+            case Action.UnmaskAndReload(_, var unit) -> validateUnit(unit);
+            case Action.Reload(_, var unit) -> validateUnit(unit);
+            case Action.Starts start -> validateUnit(start.unit());
+            case Action.StartDependents(_, var units, _) ->
+                units.stream().allMatch(ScriptArguments::isAnyUnit)
+                        ? Optional.empty()
+                        : Optional.of("The name of a unit has characters that I do not allow");
+            case Action.Disable(_, var unit) -> validateUnit(unit);
+            case Action.Enable(_, var unit) -> validateUnit(unit);
+            case Action.CopyData(_, var directory, var suffix) -> validateDataPath(directory, suffix);
+            case Action.BackUpData(_, var directory, var suffix) -> validateDataPath(directory, suffix);
+            case Action.CommitLog(_, var directory) -> validateDataPath(directory, "member");
+            case Action.Mount(_, var directory, _) ->
+                ScriptArguments.isPath(directory)
+                        ? Optional.empty()
+                        : Optional.of("The mount point has characters that I do not allow");
+            case Action.ChangeOwner(_, var directory, var owner) ->
+                ScriptArguments.isUser(owner)
+                        ? validateDataPath(directory, "member")
+                        : Optional.of("The user's name has characters that I do not allow");
+            case Action.WriteSettings(_, var path, var owner, _) -> validateSettings(path, owner);
+            case Action.RemoveSettings(_, var path) -> validateSettings(path, "root");
+            case Action.MoveManifest(_, var from, var to) ->
+                ScriptArguments.isManifestMove(from, to) || ScriptArguments.isManifestMove(to, from)
+                        ? Optional.empty()
+                        : Optional.of("We only move a second manifest out of kubelet's folder and back");
+            case Action.OnCertificates certificates -> CertificateScript.validate(certificates);
+            case Action.SendSnapshot sent -> validateSnapshot(sent);
+            case Action.RestoreData made -> validateRestore(made);
+            case Action.SetAside(_, var directory, var suffix) -> validateDataPath(directory, suffix);
+            case Action.PutBack(_, var directory, var suffix) -> validateDataPath(directory, suffix);
+            case Action.WriteDropIn(_, var unit, var path, _) -> validateDropIn(unit, path);
+            case Action.RemoveDropIn(_, var unit, var path) -> validateDropIn(unit, path);
+        };
+    }
+
+    private static ScriptCommand buildCommand(Action.OnHost action) {
+        return switch (action) {
+            case Action.Fence(_, var unit) -> ScriptCommand.of(HostScript.FENCE, unit);
+            case Action.StopMember(_, var unit, _) -> ScriptCommand.of(HostScript.FENCE, unit);
+            case Action.UnmaskAndStart(_, var unit) -> ScriptCommand.of(HostScript.START, unit, "lift");
+            case Action.Starts start -> ScriptCommand.of(HostScript.START, start.unit(), "leave");
+            case Action.StartDependents(_, var units, _) ->
+                ScriptCommand.of(HostScript.START_DEPENDENTS, String.join(" ", units));
+            case Action.Disable(_, var unit) -> ScriptCommand.of(HostScript.ENABLE, unit, "disable");
+            case Action.Enable(_, var unit) -> ScriptCommand.of(HostScript.ENABLE, unit, "enable");
+            case Action.CopyData(_, var directory, var suffix) ->
+                ScriptCommand.of(HostScript.COPY_DATA, directory, suffix);
+            case Action.BackUpData(_, var directory, var suffix) ->
+                ScriptCommand.of(HostScript.BACK_UP_DATA, directory, suffix, "etcdctl");
+            case Action.WriteSettings(_, var path, var owner, var content) ->
+                ScriptCommand.of(HostScript.WRITE_SETTINGS, path, Fingerprint.sha256(content), owner)
+                        .withInput(new ScriptCommand.TextInput(content));
+            case Action.Mount(_, var directory, var byUnit) ->
+                ScriptCommand.of(HostScript.MOUNT, directory, byUnit ? "unit" : "fstab");
+            case Action.ChangeOwner(_, var directory, var owner) ->
+                ScriptCommand.of(HostScript.CHANGE_OWNER, directory, owner);
+            case Action.RemoveSettings(_, var path) -> ScriptCommand.of(HostScript.REMOVE_DROP_IN, path);
+            case Action.MoveManifest(_, var from, var to) -> ScriptCommand.of(HostScript.MOVE_MANIFEST, from, to);
+            case Action.SendSnapshot(_, var file, var sha256, var directory, var name) ->
+                ScriptCommand.of(HostScript.RECEIVE_SNAPSHOT, directory, name, sha256)
+                        .withInput(new ScriptCommand.FileInput(Path.of(file)));
+            case Action.OnCertificates certificates -> CertificateScript.buildCommand(certificates);
+            case Action.CommitLog _ -> throw new IllegalArgumentException("its command is made from the log");
+            case Action.RestoreData made -> ScriptCommand.of(HostScript.RESTORE_DATA, restoreArguments(made));
+            case Action.UnmaskAndReload(_, var unit) -> ScriptCommand.of(HostScript.RELOAD, unit, "lift");
+            case Action.Reload(_, var unit) -> ScriptCommand.of(HostScript.RELOAD, unit, "leave");
+            case Action.SetAside(_, var directory, var suffix) ->
+                ScriptCommand.of(HostScript.RENAME_DATA, directory, suffix, "aside");
+            case Action.PutBack(_, var directory, var suffix) ->
+                ScriptCommand.of(HostScript.RENAME_DATA, directory, suffix, "back");
+            case Action.WriteDropIn(_, _, var path, var content) ->
+                ScriptCommand.of(HostScript.WRITE_DROP_IN, path, Fingerprint.sha256(content))
+                        .withInput(new ScriptCommand.TextInput(content));
+            case Action.RemoveDropIn(_, _, var path) -> ScriptCommand.of(HostScript.REMOVE_DROP_IN, path);
+        };
+    }
+
+    public static String[] restoreArguments(Action.RestoreData made) {
+        return new String[] {
+            made.dataDirectory(),
+            made.snapshotName(),
+            made.program(),
+            made.owner(),
+            made.memberName(),
+            made.initialCluster(),
+            made.token(),
+            made.peerUrl().toString(),
+            Long.toString(made.bump()),
+            WalHeader.encodeMetadata(RestoredIds.of(made).orElseThrow()),
+        };
+    }
+
+    private CallOutcome toOutcome(Action.OnHost action, SshConnection connection, ScriptOutcome.Exited exited) {
+        // The login shell may have printed something before us.
+        var begun = exited.out().indexOf(BEGUN);
+        if (begun < 0) {
+            return new CallOutcome.Refused(action.host() + ": sudo without a password does not work for "
+                    + connection.user() + redaction.quoteInParens(exited.err())
+                    + "; nothing was changed. Allow it in /etc/sudoers.d.");
+        }
+        var rest = exited.out().substring(begun + BEGUN.length()).lines().toList();
+        return switch (exited.status()) {
+            case 0 -> toSuccess(action, rest);
+            case HALF_DONE ->
+                new CallOutcome.Unknown(
+                        action.host() + ": the command only partly succeeded" + redaction.quoteInParens(exited.err()));
+            case ScriptCommand.TIMED_OUT, ScriptCommand.KILLED ->
+                new CallOutcome.Unknown(action.host() + ": the command timed out");
+            case NOTHING_CHANGED ->
+                new CallOutcome.Refused(action.host() + " refused: " + exited.describeFailure(redaction) + ".");
+            // A signal on the host, for example at shutdown, can end a script at any point.
+            default ->
+                new CallOutcome.Unknown(action.host() + ": the command ended with status " + exited.status()
+                        + ", so I cannot tell whether it changed anything"
+                        + redaction.quoteInParens(exited.err()));
+        };
+    }
+
+    private CallOutcome toSuccess(Action.OnHost action, List<String> lines) {
+        return switch (action) {
+            case Action.UnmaskAndReload(_, var unit) -> toReloadOutcome(action, unit, lines);
+            case Action.Reload(_, var unit) -> toReloadOutcome(action, unit, lines);
+            case Action.Fence _,
+                    Action.StopMember _,
+                    Action.UnmaskAndStart _,
+                    Action.SetAside _,
+                    Action.PutBack _,
+                    Action.WriteDropIn _,
+                    Action.RemoveDropIn _,
+                    Action.WriteSettings _,
+                    Action.RemoveSettings _,
+                    Action.MoveManifest _,
+                    Action.Mount _,
+                    Action.ChangeOwner _,
+                    Action.OnCertificates _,
+                    Action.Disable _,
+                    Action.Enable _,
+                    Action.CopyData _,
+                    Action.CommitLog _,
+                    Action.BackUpData _,
+                    Action.SendSnapshot _,
+                    Action.RestoreData _,
+                    Action.StartDependents _,
+                    Action.Starts _ ->
+                new CallOutcome.Done(redaction.redactLines(lines.stream()).toList());
+        };
+    }
+
+    private CallOutcome toReloadOutcome(Action.OnHost action, String unit, List<String> lines) {
+        var complaints = redaction
+                .redactLines(SystemdWarnings.findForUnit(unit, lines).stream())
+                .toList();
+        return complaints.isEmpty()
+                ? new CallOutcome.Done(List.of("systemd reloaded and has no complaints about " + unit))
+                : new CallOutcome.Refused(
+                        action.host() + ": systemd reloaded and complains: " + String.join("; ", complaints) + ".");
+    }
+
+    private static Optional<String> validateUnit(String unit) {
+        return ScriptArguments.isUnit(unit)
+                ? Optional.empty()
+                : Optional.of("The name of the unit has characters that I do not allow");
+    }
+
+    private static Optional<String> validateDataPath(String directory, String suffix) {
+        return ScriptArguments.isPath(directory) && directory.indexOf('/', 1) > 0 && ScriptArguments.isSuffix(suffix)
+                ? Optional.empty()
+                : Optional.of("The data directory or the suffix has characters that I do not allow");
+    }
+
+    private static Optional<String> validateSettings(String path, String owner) {
+        return ScriptArguments.isOurSettings(path) && ScriptArguments.isUser(owner)
+                ? Optional.empty()
+                : Optional.of("We only write and remove /run/quorate-settings/zz-quorate-* for a plain user");
+    }
+
+    private static Optional<String> validateSnapshot(Action.SendSnapshot sent) {
+        if (!ScriptArguments.isSnapshotName(sent.name()) || !ScriptArguments.isSha256(sent.sha256())) {
+            return Optional.of("The snapshot has a name or a checksum that we may not use");
+        }
+        return Files.isRegularFile(Path.of(sent.fileName()))
+                ? validateDataPath(sent.dataDirectory(), sent.name())
+                : Optional.of("The snapshot " + sent.fileName() + " is not there any more");
+    }
+
+    /// etcd's names, lists and tokens contain no blank and nothing that starts an option.
+    private static Optional<String> validateRestore(Action.RestoreData made) {
+        var fits = ScriptArguments.isUser(made.owner())
+                && ScriptArguments.isEtcdTool(made.program())
+                && ScriptArguments.isPlain(made.memberName())
+                && ScriptArguments.isPlain(made.initialCluster())
+                && ScriptArguments.isPlain(made.token())
+                && (made.fromAside().isPresent() || ScriptArguments.isSnapshotName(made.snapshotName()))
+                && made.bump() >= 0
+                && RestoredIds.of(made).isPresent();
+        return fits
+                ? validateDataPath(made.dataDirectory(), made.fromAside().orElse(made.snapshotName()))
+                : Optional.of("The restore has a name, a list or a token that we may not use");
+    }
+
+    private static Optional<String> validateDropIn(String unit, String path) {
+        return ScriptArguments.isUnit(unit) && ScriptArguments.isOurDropIn(path, unit)
+                ? Optional.empty()
+                : Optional.of("We only write and remove /run/systemd/system/UNIT.d/zz-quorate-*.conf");
+    }
+}

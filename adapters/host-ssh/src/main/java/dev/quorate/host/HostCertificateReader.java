@@ -1,0 +1,311 @@
+package dev.quorate.host;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.HostCertificates;
+import dev.quorate.core.cluster.HostCertificates.CertificateFile;
+import dev.quorate.core.cluster.HostCertificates.Connections;
+import dev.quorate.core.cluster.HostCertificates.KeyPair;
+import dev.quorate.core.cluster.StartTrial;
+import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.plan.StartNeeds;
+import dev.quorate.host.reading.ScriptOutput;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptArguments;
+import dev.quorate.host.script.ScriptCommand;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Reads what a renewal needs on one host: first the files, then whether their keys fit, and then new connections.
+///
+/// - `script`: runs read-certificates.sh, and returns what it has printed
+/// - `probe`: runs try.sh
+record HostCertificateReader(
+        Address host,
+        TlsFiles tls,
+        Function<ScriptCommand, Optional<String>> script,
+        Function<List<Probe>, Map<Probe, Probe.Result>> probe) {
+    private static final String CHAIN_BYTES = "16384";
+    /// The system's bundle of authorities fits.
+    private static final String BUNDLE_BYTES = "300000";
+
+    private static final String HEALTH = "/health?exclude=NOSPACE";
+    private static final List<String> OF_KUBEADM =
+            List.of("apiserver", "apiserver-kubelet-client", "front-proxy-client");
+    private static final List<String> KUBECONFIGS =
+            List.of("admin.conf", "super-admin.conf", "controller-manager.conf", "scheduler.conf");
+
+    /// One group of the script's arguments.
+    private record Query(String kind, String subject, String second, String third) {
+        Query(String kind, String subject) {
+            this(kind, subject, "", "");
+        }
+
+        static Query file(String path, String mostBytes) {
+            return new Query("file", path, mostBytes, "");
+        }
+
+        static Query call(Url port, String path, CertificateFile as) {
+            return new Query("call", hostAndPort(port) + path, as.path(), as.keyPath());
+        }
+
+        ScriptOutput findSection(ScriptOutput report) {
+            return report.sectionOrEmpty("part", kind + " " + subject);
+        }
+
+        Optional<CertificateChain> findChain(ScriptOutput report) {
+            return CertificateChain.parse(findSection(report).text("certificates"));
+        }
+
+        boolean isConfirmedIn(ScriptOutput report) {
+            return findSection(report).has("yes");
+        }
+    }
+
+    Optional<HostCertificates> readCertificates(List<Url> peers, boolean callsItself) {
+        if (tls.listKeyPairs().isEmpty()
+                || !tls.pathsByVariable().values().stream().allMatch(ScriptArguments::isPath)) {
+            return Optional.empty();
+        }
+        return runQueries(fileQueries())
+                .filter(files -> files.text("clock").matches("\\d{1,11}"))
+                .flatMap(files -> {
+                    var pairs = checkKeys(tls.listKeyPairs().stream()
+                            .filter(pair -> pair.use() != Use.CLIENT
+                                    || Query.file(pair.certificate(), CHAIN_BYTES)
+                                            .findSection(files)
+                                            .has("certificates"))
+                            .map(pair -> parseKeyPair(pair, files))
+                            .toList());
+                    var found = parseCertificates(pairs, files);
+                    return (callsItself ? callOwnPorts(found) : Optional.of(Connections.NONE))
+                            .flatMap(own -> findRefusingPeers(found, peers)
+                                    .map(refusing -> found.withConnections(
+                                            new Connections(own.shown(), own.dialed(), refusing, own.healthy()))));
+                });
+    }
+
+    /// The lock is tried before and after the files are read, so that no renewal can have written in between.
+    private Stream<Query> fileQueries() {
+        return Stream.of(
+                        keyFolders().map(folder -> new Query("busy", folder)),
+                        tls.listKeyPairs().stream()
+                                .flatMap(pair -> Stream.of(
+                                        Query.file(pair.certificate(), CHAIN_BYTES),
+                                        Query.file(pair.certificate() + TlsFiles.STAGED, CHAIN_BYTES),
+                                        new Query("staged", pair.certificate()),
+                                        new Query("staged", pair.key()))),
+                        authorityPaths().values().stream().map(path -> Query.file(path, BUNDLE_BYTES)),
+                        authorityKeyPaths().map(path -> new Query("exists", path)),
+                        kubeadmQueries().values().stream(),
+                        Stream.of(new Query("program", "kubeadm")),
+                        keyFolders().map(folder -> new Query("busy", folder + "/.")))
+                .flatMap(queries -> queries);
+    }
+
+    private Stream<String> keyFolders() {
+        return tls.listKeyPairs().stream()
+                .map(pair -> pair.key().substring(0, pair.key().lastIndexOf('/')));
+    }
+
+    private Map<Use, String> authorityPaths() {
+        var paths = new EnumMap<Use, String>(Use.class);
+        for (var use : List.of(Use.CLIENT, Use.PEER)) {
+            tls.findCaFile(use)
+                    .filter(_ -> tls.listKeyPairs().stream()
+                            .anyMatch(pair -> pair.use().isBetweenMembers() == use.isBetweenMembers()))
+                    .ifPresent(path -> paths.put(use, path));
+        }
+        return paths;
+    }
+
+    /// The paths of the authority's key, as kubeadm and openssl name it and as cfssl does.
+    private Stream<String> authorityKeyPaths() {
+        return tls.findCaFile(Use.CLIENT).stream()
+                .map(path -> path.replaceFirst("\\.\\w+$", ""))
+                .flatMap(name -> Stream.of(name + ".key", name + "-key.pem"));
+    }
+
+    private Map<String, Query> kubeadmQueries() {
+        var others = new TreeMap<String, Query>();
+        tls.kubeadmFolder().ifPresent(folder -> {
+            OF_KUBEADM.forEach(name -> others.put(name, Query.file(folder + "/" + name + ".crt", CHAIN_BYTES)));
+            KUBECONFIGS.forEach(name -> others.put(name, new Query("kubeconfig", "/etc/kubernetes/" + name)));
+        });
+        return others;
+    }
+
+    private static KeyPair parseKeyPair(TlsFiles.KeyPairPaths pair, ScriptOutput files) {
+        UnaryOperator<String> next =
+                path -> new Query("staged", path).isConfirmedIn(files) ? path + TlsFiles.STAGED : path;
+        var current = parseContent(pair.certificate(), pair.key(), files);
+        return new KeyPair(
+                pair,
+                current,
+                Optional.of(parseContent(next.apply(pair.certificate()), next.apply(pair.key()), files))
+                        .filter(staged -> !staged.equals(current)));
+    }
+
+    private static CertificateFile parseContent(String path, String keyPath, ScriptOutput files) {
+        return new CertificateFile(path, keyPath, Query.file(path, CHAIN_BYTES).findChain(files), Optional.empty());
+    }
+
+    private HostCertificates parseCertificates(List<KeyPair> pairs, ScriptOutput files) {
+        var authorities = new EnumMap<Use, Credentials.Pem>(Use.class);
+        authorityPaths()
+                .forEach((use, path) -> authorities.put(
+                        use,
+                        new Credentials.Pem(path, Query.file(path, BUNDLE_BYTES).findChain(files))));
+        var others = new TreeMap<String, CertificateChain>();
+        kubeadmQueries().forEach((name, query) -> query.findChain(files).ifPresent(chain -> others.put(name, chain)));
+        return new HostCertificates(
+                Instant.ofEpochSecond(Long.parseLong(files.text("clock"))),
+                pairs,
+                authorities,
+                authorityKeyPaths()
+                        .filter(path -> new Query("exists", path).isConfirmedIn(files))
+                        .findFirst(),
+                new Query("program", "kubeadm").isConfirmedIn(files),
+                others,
+                keyFolders()
+                        .flatMap(folder -> Stream.of(folder, folder + "/."))
+                        .anyMatch(folder -> new Query("busy", folder).isConfirmedIn(files)),
+                Connections.NONE);
+    }
+
+    private List<KeyPair> checkKeys(List<KeyPair> pairs) {
+        var results = probe.apply(pairs.stream()
+                .flatMap(pair -> Stream.of(pair.current(), pair.stagedOrCurrent()))
+                .flatMap(this::keyProbes)
+                .distinct()
+                .toList());
+        UnaryOperator<CertificateFile> judged = certificateFile -> {
+            var preflight = StartNeeds.judge(keyProbes(certificateFile).toList(), results);
+            var fault = preflight.lacks().stream()
+                    .map(StartTrial.Lack::why)
+                    .findFirst()
+                    .or(() -> preflight.untried().stream()
+                            .findFirst()
+                            .map(_ -> "I could not check " + certificateFile.keyPath()));
+            return new CertificateFile(
+                    certificateFile.path(), certificateFile.keyPath(), certificateFile.chain(), fault);
+        };
+        return pairs.stream()
+                .map(pair -> new KeyPair(
+                        pair.files(),
+                        judged.apply(pair.current()),
+                        pair.staged().map(judged)))
+                .toList();
+    }
+
+    /// The probe of a pair skips a missing key, so the key has a probe of its own.
+    private Stream<Probe> keyProbes(CertificateFile certificateFile) {
+        return Stream.of(
+                new Probe.Certificate(host, tls.unit().name(), certificateFile.keyPath(), "root"),
+                new Probe.KeyPair(host, certificateFile.path(), certificateFile.keyPath()));
+    }
+
+    private Optional<Connections> callOwnPorts(HostCertificates found) {
+        var client = Stream.of(Use.CLIENT, Use.SERVER, Use.PEER)
+                .flatMap(use -> found.findPair(use).stream())
+                .map(KeyPair::current)
+                .min(Comparator.comparing(certificateFile -> certificateFile
+                        .chain()
+                        .filter(CertificateChain::servesClient)
+                        .isEmpty()));
+        var calls = new EnumMap<Use, Query>(Use.class);
+        client.flatMap(as -> tls.findTlsUrl(Use.SERVER).map(port -> Query.call(port, HEALTH, as)))
+                .ifPresent(call -> calls.put(Use.SERVER, call));
+        findPeerClientPair(found)
+                .flatMap(as -> tls.findTlsUrl(Use.PEER).map(port -> Query.call(port, "", as.current())))
+                .ifPresent(call -> calls.put(Use.PEER, call));
+        var health = Stream.of(
+                        Optional.ofNullable(calls.get(Use.SERVER)),
+                        plainHealthQuery().or(() -> client.flatMap(this::etcdctlQuery)))
+                .flatMap(Optional::stream)
+                .toList();
+        return runQueries(Stream.concat(calls.values().stream(), health.stream()))
+                .map(report -> {
+                    var shown = new EnumMap<Use, CertificateChain>(Use.class);
+                    calls.forEach((use, call) -> call.findChain(report).ifPresent(chain -> shown.put(use, chain)));
+                    var healthy = health.stream()
+                            .map(query -> query.findSection(report))
+                            .filter(answer -> !answer.pairs().isEmpty())
+                            .map(HostCertificateReader::isHealthy)
+                            .reduce(Boolean::logicalOr);
+                    return new Connections(shown, Optional.empty(), List.of(), healthy);
+                });
+    }
+
+    /// Returns the peers that turn the new peer certificate away.
+    private Optional<List<Url>> findRefusingPeers(HostCertificates found, List<Url> peers) {
+        return findPeerClientPair(found)
+                .flatMap(KeyPair::staged)
+                .map(as -> runQueries(peers.stream().map(port -> Query.call(port, "", as)))
+                        .map(report -> peers.stream()
+                                .filter(port -> isRefused(Query.call(port, "", as), report))
+                                .toList()))
+                .orElseGet(() -> Optional.of(List.of()));
+    }
+
+    private static Optional<KeyPair> findPeerClientPair(HostCertificates found) {
+        return found.findPair(Use.PEER_CLIENT).or(() -> found.findPair(Use.PEER));
+    }
+
+    /// kubeadm's etcd has such a port, for kubelet's probes. In another container, the address is not the host's.
+    private Optional<Query> plainHealthQuery() {
+        return Stream.of("ETCD_LISTEN_METRICS_URLS", "ETCD_LISTEN_CLIENT_URLS")
+                .flatMap(variable -> UnitUrls.of(tls.unit(), variable).stream())
+                .filter(url -> url.scheme().equals("http"))
+                .filter(_ -> tls.unit().container().isEmpty() || tls.unit().isPod())
+                .findFirst()
+                .map(url -> new Query("plain", hostAndPort(url) + HEALTH));
+    }
+
+    private Optional<Query> etcdctlQuery(CertificateFile as) {
+        return tls.findTlsUrl(Use.SERVER)
+                .flatMap(port -> tls.findCaFile(Use.CLIENT)
+                        .map(ca -> new Query("etcdctl", port + " " + ca, as.path(), as.keyPath())));
+    }
+
+    private static boolean isHealthy(ScriptOutput answer) {
+        return answer.has("answer")
+                ? answer.text("answer").matches("(?s).*\"health\": ?\"?true.*")
+                : answer.text("status").equals("0");
+    }
+
+    /// A member that has shown its certificate, and has then hung up without an answer.
+    private static boolean isRefused(Query offer, ScriptOutput report) {
+        var answer = offer.findSection(report);
+        return offer.findChain(report).isPresent()
+                && answer.text("answer").isEmpty()
+                && !List.of("124", "137").contains(answer.text("status"));
+    }
+
+    private static String hostAndPort(Url url) {
+        return url.toString().substring((url.scheme() + "://").length());
+    }
+
+    /// Returns empty if the output was cut short.
+    private Optional<ScriptOutput> runQueries(Stream<Query> queries) {
+        var words = queries.distinct()
+                .flatMap(query -> Stream.of(query.kind(), query.subject(), query.second(), query.third()))
+                .toArray(String[]::new);
+        return script.apply(ScriptCommand.of(HostScript.READ_CERTIFICATES, words))
+                .map(ScriptOutput::parse)
+                .filter(report -> report.values("part").contains("end"));
+    }
+}

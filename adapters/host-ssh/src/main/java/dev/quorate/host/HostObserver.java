@@ -1,0 +1,303 @@
+package dev.quorate.host;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.Facts;
+import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.cluster.HostView.Reached;
+import dev.quorate.core.cluster.HostView.Unit;
+import dev.quorate.core.cluster.HostView.Unreached;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.host.reading.HostFactsParser;
+import dev.quorate.host.reading.ScriptOutput;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptArguments;
+import dev.quorate.host.script.ScriptCommand;
+import dev.quorate.host.script.ScriptOutcome;
+import dev.quorate.host.ssh.Deadline;
+import dev.quorate.host.ssh.SshConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Observes a host without changing it. That takes one command, or two if the first answer points to a data
+/// directory that the script did not anticipate.
+final class HostObserver {
+    private static final Logger LOG = LoggerFactory.getLogger(HostObserver.class);
+
+    private static final int USUAL_PORT = 2379;
+    private static final int MOST_CANDIDATES = 8;
+    private static final Failed UNSAFE_FOCUS = new Failed(
+            Obstacle.OTHER,
+            "the plan names a unit or a directory that no command may name",
+            "Unit names end in .service; directories are absolute paths of plain characters.");
+    private static final Failed UNREADABLE = new Failed(
+            Obstacle.OTHER, "I cannot parse its answer", "Log in there and see whether somebody has changed the host.");
+
+    private final Map<Address, Integer> clientPorts;
+    private final Clock clock;
+    private final Redactor redaction;
+    private final Map<Address, CachedVersions> programs = new ConcurrentHashMap<>();
+    private final Map<Address, FullObservation> fullObservations = new ConcurrentHashMap<>();
+
+    private final Map<Address, String> walDirectories = new ConcurrentHashMap<>();
+    private final Map<Address, String> containers = new ConcurrentHashMap<>();
+
+    HostObserver(Clock clock, Redactor redaction, Map<Address, Integer> clientPorts) {
+        this.clientPorts = clientPorts;
+        this.clock = clock;
+        this.redaction = redaction;
+    }
+
+    /// The cached versions of a program and the tools next to it. `stamp` holds the boot and the time, size and inode
+    /// of their files.
+    private record CachedVersions(String path, String stamp, HostFactsParser.Versions versions) {}
+
+    /// The last full observation of a host; `roots` are systemd's unit paths there.
+    private record FullObservation(Instant at, String roots, Facts facts) {}
+
+    /// How long a brief observation may reuse facts from the last full observation.
+    private static final Duration MAX_FACT_AGE = Duration.ofSeconds(1);
+
+    /// Returns the separate WAL directory found by the last observation of the data, or an empty string.
+    String walDirectory(Address host) {
+        return walDirectories.getOrDefault(host, "");
+    }
+
+    /// Returns the detached podman container that an observation saw on the host, or an empty string.
+    String logContainer(Address host) {
+        return containers.getOrDefault(host, "");
+    }
+
+    /// Returns the command for a brief observation after an action, if an earlier full one found that the unit owns
+    /// etcd.
+    Optional<ScriptCommand> buildBriefCommand(HostFocus focus) {
+        return Optional.ofNullable(fullObservations.get(focus.address()))
+                .filter(fullObservation -> fullObservation.facts().owner() instanceof Unit
+                        && ScriptArguments.isPath(focus.dataDirectory()))
+                .filter(fullObservation ->
+                        ScriptArguments.isUnit(focus.unit()) && ScriptArguments.arePaths(fullObservation.roots()))
+                .map(fullObservation -> ScriptCommand.of(
+                                HostScript.LOOK, focus.unit(), focus.dataDirectory(), "", "", fullObservation.roots())
+                        .withWalDirectory(focus.walDirectory()));
+    }
+
+    /// Parses the output of that brief observation. Returns empty if it is incomplete or invalid.
+    Optional<HostView> parseBrief(HostFocus focus, String out, Duration took) {
+        try {
+            var reading =
+                    new HostFactsParser(ScriptOutput.parse(out), Optional.of(focus.dataDirectory()), Optional.empty());
+            return Optional.ofNullable(fullObservations.get(focus.address()))
+                    .flatMap(fullObservation -> reading.updateFacts(fullObservation.facts()))
+                    .map(facts -> new Reached(
+                            focus.address(), new Evidence(clock.now(), "ssh " + focus.address(), took), facts));
+        } catch (RuntimeException e) {
+            LOG.warn("what {} answers after an act makes no sense", focus.address(), e);
+            return Optional.empty();
+        }
+    }
+
+    /// An attacker who controls a host controls all its output, including that of sshd. An exception caused by that
+    /// output fails only the observation of this host.
+    HostView observe(Address host, SshConnection connection, Optional<HostFocus> focus, Deadline deadline) {
+        var start = System.nanoTime();
+        if (!focus.map(HostObserver::isSafe).orElse(true)) {
+            return toView(host, UNSAFE_FOCUS, start);
+        }
+        try {
+            return observeBriefly(host, connection, focus, deadline)
+                    .orElseGet(() -> toView(host, observeFully(host, connection, focus, deadline), start));
+        } catch (RuntimeException e) {
+            LOG.warn("what {} answers to an observation makes no sense", host, e);
+            return toView(host, UNREADABLE, start);
+        }
+    }
+
+    private static boolean isSafe(HostFocus focus) {
+        return (focus.unit().isEmpty() || ScriptArguments.isUnit(focus.unit()))
+                && ScriptArguments.isPath(focus.dataDirectory());
+    }
+
+    private HostView toView(Address host, Attempt attempt, long start) {
+        return switch (attempt) {
+            case Parsed(var answer, var reading) -> toReachedView(host, answer, reading, start);
+            case Failed(var obstacle, var why, var instead) ->
+                new Unreached(host, evidence(host, start), obstacle, why, instead);
+        };
+    }
+
+    /// Rechecks what a recent full observation of this run saw, without searching. One that a plan is based on is
+    /// always full, because even a second-old reading of free disk space may be wrong.
+    private Optional<HostView> observeBriefly(
+            Address host, SshConnection connection, Optional<HostFocus> focus, Deadline deadline) {
+        return focus.filter(_ -> hasRecentFacts(host))
+                .flatMap(this::buildBriefCommand)
+                .map(command -> connection.run(command, deadline))
+                .flatMap(answer -> answer instanceof ScriptOutcome.Exited exited
+                        ? parseBrief(focus.get(), exited.out(), exited.took())
+                        : Optional.empty());
+    }
+
+    private boolean hasRecentFacts(Address host) {
+        var fullObservation = fullObservations.get(host);
+        return fullObservation != null
+                && clock.now().isBefore(fullObservation.at().plus(MAX_FACT_AGE));
+    }
+
+    private Attempt observeFully(Address host, SshConnection connection, Optional<HostFocus> focus, Deadline deadline) {
+        var unit = focus.map(HostFocus::unit).orElse("");
+        var first = unit.isEmpty()
+                ? findClusterUnit(host, connection, deadline)
+                : runScript(host, connection, unit, focus, deadline);
+        if (first instanceof Parsed(_, var reading) && lacksDataDirectory(reading)) {
+            var found =
+                    reading.findDataDirectory().map(path -> new HostFocus(host, unit, path, reading.walDirectory()));
+            return runScript(host, connection, reading.unitName().orElse(unit), found, deadline);
+        }
+        return first;
+    }
+
+    /// The script picks the most active unit. While this cluster's etcd is down, that may be another cluster's.
+    private Attempt findClusterUnit(Address host, SshConnection connection, Deadline deadline) {
+        var first = runScript(host, connection, "", Optional.empty(), deadline);
+        if (!(first instanceof Parsed(_, var found))
+                || found.clientPorts().isEmpty()
+                || found.clientPorts().contains(clientPort(host))) {
+            return first;
+        }
+        return Arrays.stream(found.report().text("candidates").split("\\s+", -1))
+                .filter(ScriptArguments::isUnit)
+                .distinct()
+                .limit(MOST_CANDIDATES)
+                .map(unit -> runScript(host, connection, unit, Optional.empty(), deadline))
+                .filter(other -> other instanceof Parsed(_, var reading)
+                        && reading.clientPorts().contains(clientPort(host)))
+                .findFirst()
+                .orElse(first);
+    }
+
+    private int clientPort(Address host) {
+        return clientPorts.getOrDefault(host, USUAL_PORT);
+    }
+
+    private sealed interface Attempt {}
+
+    private record Parsed(ScriptOutcome.Exited answer, HostFactsParser reading) implements Attempt {}
+
+    private record Failed(Obstacle obstacle, String why, String instead) implements Attempt {}
+
+    private static boolean lacksDataDirectory(HostFactsParser reading) {
+        return reading.findDataDirectory()
+                .filter(path -> !reading.coversDirectory(path))
+                .isPresent();
+    }
+
+    private Attempt runScript(
+            Address host, SshConnection connection, String unit, Optional<HostFocus> focus, Deadline deadline) {
+        var directory = focus.map(HostFocus::dataDirectory);
+        var known = Optional.ofNullable(programs.get(host));
+        var arguments = new ArrayList<>(List.of(
+                unit,
+                directory.orElse(""),
+                known.map(CachedVersions::path).orElse(""),
+                known.map(CachedVersions::stamp).orElse(""),
+                ""));
+        if (clientPort(host) != USUAL_PORT) {
+            arguments.add(Integer.toString(clientPort(host)));
+        }
+        var command = ScriptCommand.of(HostScript.LOOK, arguments.toArray(String[]::new))
+                .withWalDirectory(focus.map(HostFocus::walDirectory).orElse(""));
+        return switch (connection.run(command, deadline)) {
+            case ScriptOutcome.NotSent(var obstacle, var why, var instead) -> new Failed(obstacle, why, instead);
+            case ScriptOutcome.Lost(var obstacle, var why) ->
+                new Failed(obstacle, why + " while we looked", "I only read there, so it is safe to ask again.");
+            case ScriptOutcome.Exited exited -> parseOutput(host, connection, exited, directory, known);
+        };
+    }
+
+    private Attempt parseOutput(
+            Address host,
+            SshConnection connection,
+            ScriptOutcome.Exited exited,
+            Optional<String> directory,
+            Optional<CachedVersions> known) {
+        var report = ScriptOutput.parse(exited.out());
+        if (!report.has("root")) {
+            return new Failed(
+                    Obstacle.NO_SUDO,
+                    "login works, but sudo without a password does not" + redaction.quoteInParens(exited.err()),
+                    "Let " + connection.user() + " run sudo without a password there (a file in /etc/sudoers.d).");
+        }
+        if (report.has("lacks")) {
+            return new Failed(
+                    Obstacle.OTHER,
+                    "it has no busctl, which comes with systemd",
+                    "Host plans need a host that runs systemd.");
+        }
+        if (report.has("unanswered")) {
+            return new Failed(
+                    Obstacle.OTHER,
+                    "systemd does not answer there" + redaction.quoteInParens(report.text("unanswered")),
+                    "Check that systemd and D-Bus run on " + host + ": `systemctl status dbus`.");
+        }
+        if (HostFactsParser.isGarbled(report) || (!report.has("end") && exited.status() == 0)) {
+            return UNREADABLE;
+        }
+        if (!report.has("end")) {
+            return new Failed(
+                    Obstacle.TIMEOUT,
+                    "inspecting it timed out" + redaction.quoteInParens(exited.err()),
+                    "Check the load on the host.");
+        }
+        var remembered = known.filter(cachedVersions -> cachedVersions.path().equals(report.text("program")))
+                .filter(cachedVersions -> cachedVersions.stamp().equals(report.text("stamp")))
+                .map(CachedVersions::versions);
+        var reading = new HostFactsParser(report, directory, remembered);
+        cacheVersions(host, report, reading);
+        return new Parsed(exited, reading);
+    }
+
+    private void cacheVersions(Address host, ScriptOutput report, HostFactsParser reading) {
+        var path = report.text("program");
+        var stamp = report.text("stamp");
+        if (ScriptArguments.isPath(path) && ScriptArguments.isStamp(stamp)) {
+            reading.parseVersions()
+                    .ifPresent(versions -> programs.put(host, new CachedVersions(path, stamp, versions)));
+        }
+    }
+
+    private HostView toReachedView(Address host, ScriptOutcome.Exited answer, HostFactsParser reading, long start) {
+        var middle = clock.now().minus(answer.took().dividedBy(2));
+        var facts = redactLogLines(reading.parseFacts(middle));
+        if (facts.data().isPresent()) {
+            walDirectories.put(host, reading.walDirectory());
+        }
+        reading.findLogContainer().ifPresent(name -> containers.put(host, name));
+        fullObservations.put(
+                host, new FullObservation(clock.now(), reading.report().text("roots"), facts));
+        return new Reached(host, evidence(host, start), facts);
+    }
+
+    /// Redacts the journal lines, which may contain anything.
+    private Facts redactLogLines(Facts facts) {
+        var symptoms = facts.symptoms();
+        return symptoms.lastLines().isEmpty()
+                ? facts
+                : facts.with(symptoms.saying(
+                        redaction.redactLines(symptoms.lastLines().stream()).toList()));
+    }
+
+    private Evidence evidence(Address host, long start) {
+        return new Evidence(clock.now(), "ssh " + host, Duration.ofNanos(System.nanoTime() - start));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.quorate.host;
+
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptArguments;
+import dev.quorate.host.script.ScriptCommand;
+import dev.quorate.host.script.ScriptOutcome;
+import dev.quorate.host.ssh.Deadline;
+import dev.quorate.host.ssh.SshConnection;
+import dev.quorate.host.wal.WalReader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Runs the preflight checks of a plan on one host, in one run of try.sh. `walDirectory` is empty if the log is in
+/// the data directory.
+record HostProbeRunner(Redactor redaction, String walDirectory) {
+    private static final Pattern LINE = Pattern.compile("(\\d{1,4}) (\\d{1,3}) (.*)");
+    private static final int WORDS = 4;
+
+    /// Statuses of try.sh.
+    private static final int NOT_MET = 3;
+
+    private static final int RESET = 6;
+
+    Map<Probe, Probe.Result> run(List<Probe> probes, SshConnection connection, Deadline deadline) {
+        var results = new HashMap<Probe, Probe.Result>();
+        probes.forEach(probe -> results.put(probe, new Probe.Result.Untried("its name is not one that I may use")));
+        var sent =
+                probes.stream().filter(probe -> toArguments(probe).isPresent()).toList();
+        var words = sent.stream()
+                .flatMap(probe -> Stream.concat(toArguments(probe).orElseThrow().stream(), Stream.generate(() -> ""))
+                        .limit(WORDS))
+                .toArray(String[]::new);
+        var answer = connection.run(ScriptCommand.of(HostScript.TRY, words).withWalDirectory(walDirectory), deadline);
+        var silence = new Probe.Result.Unreached(explainNoResult(answer, connection.user()));
+        sent.forEach(probe -> results.put(probe, silence));
+        if (answer instanceof ScriptOutcome.Exited exited) {
+            results.putAll(parseResults(exited.out(), sent));
+        }
+        // A shell cannot read etcd's log.
+        results.replaceAll((probe, result) ->
+                probe instanceof Probe.WithoutV2(_, var directory) && result instanceof Probe.Result.Met
+                        ? new WalReader(redaction, connection, directory, walDirectory, deadline).checkNoV2Entries()
+                        : result);
+        return results;
+    }
+
+    /// Returns why a probe has no line in the answer.
+    private String explainNoResult(ScriptOutcome answer, String user) {
+        return switch (answer) {
+            case ScriptOutcome.NotSent(_, var why, _) -> why;
+            case ScriptOutcome.Lost(_, var why) -> why;
+            case ScriptOutcome.Exited exited
+            when exited.out().contains("begun\n") -> "a command did not end in time, as on a disk that hangs";
+            case ScriptOutcome.Exited exited ->
+                "sudo without a password does not work for " + user + redaction.quoteInParens(exited.err());
+        };
+    }
+
+    /// The login shell may have printed something before the script began.
+    private Map<Probe, Probe.Result> parseResults(String out, List<Probe> sent) {
+        var results = new HashMap<Probe, Probe.Result>();
+        out.lines()
+                .dropWhile(line -> !line.endsWith("begun"))
+                .map(LINE::matcher)
+                .forEach(line -> {
+                    var number = line.matches() ? Integer.parseInt(line.group(1)) : 0;
+                    if (number >= 1 && number <= sent.size()) {
+                        results.put(sent.get(number - 1), toResult(Integer.parseInt(line.group(2)), line.group(3)));
+                    }
+                });
+        return results;
+    }
+
+    private Probe.Result toResult(int status, String said) {
+        return switch (status) {
+            case 0 -> new Probe.Result.Met();
+            case NOT_MET -> new Probe.Result.Unmet(redaction.quoteStderr(said));
+            case RESET -> new Probe.Result.Reset();
+            default -> new Probe.Result.Untried(said.isBlank() ? "exit status " + status : redaction.quoteStderr(said));
+        };
+    }
+
+    /// Returns the arguments for try.sh, or empty if one of them is not safe to pass.
+    private static Optional<List<String>> toArguments(Probe probe) {
+        return switch (probe) {
+            case Probe.Reload _ -> argumentsIfSafe(true, "reload");
+            case Probe.Directory(_, var path) -> argumentsIfSafe(ScriptArguments.isPath(path), "directory", path);
+            case Probe.RootsDirectory(_, var path) -> argumentsIfSafe(ScriptArguments.isPath(path), "roots", path);
+            case Probe.MovableData(_, var path) -> argumentsIfSafe(ScriptArguments.isPath(path), "movable", path);
+            case Probe.UnusedData(_, var path) -> argumentsIfSafe(ScriptArguments.isPath(path), "unused", path);
+            case Probe.WritableData(_, var path) -> argumentsIfSafe(ScriptArguments.isPath(path), "writable", path);
+            case Probe.Space(_, var path, var bytes) ->
+                argumentsIfSafe(ScriptArguments.isPath(path), "space", path, Long.toString(bytes));
+            case Probe.User(_, var name) -> argumentsIfSafe(ScriptArguments.isUser(name), "user", name);
+            case Probe.Program(_, var unit, var path) ->
+                argumentsIfSafe(ScriptArguments.isUnit(unit) && ScriptArguments.isPath(path), "program", unit, path);
+            case Probe.Certificate(_, var unit, var path, var user) ->
+                argumentsIfSafe(
+                        ScriptArguments.isUnit(unit) && ScriptArguments.isPath(path) && ScriptArguments.isUser(user),
+                        "readable",
+                        unit,
+                        path,
+                        user);
+            case Probe.RestoreTool(_, var path, var program, var owner) ->
+                argumentsIfSafe(
+                        ScriptArguments.isPath(path)
+                                && ScriptArguments.isEtcdTool(program)
+                                && ScriptArguments.isUser(owner),
+                        "restore_tool",
+                        path,
+                        program,
+                        owner);
+            case Probe.KeyPair(_, var certificate, var key) ->
+                argumentsIfSafe(
+                        ScriptArguments.isPath(certificate) && (key.isEmpty() || ScriptArguments.isPath(key)),
+                        "pair",
+                        certificate,
+                        key);
+            case Probe.SettingsFiles(_, var unit) ->
+                argumentsIfSafe(ScriptArguments.isUnit(unit), "settings", unit);
+            case Probe.Image(_, var engine, var image) ->
+                argumentsIfSafe(ScriptArguments.isImage(engine, image), "image", engine, image);
+            case Probe.Kubelet(_, var unit) -> argumentsIfSafe(ScriptArguments.isUnit(unit), "kubelet", unit);
+            case Probe.WithoutV2(_, var path) -> argumentsIfSafe(ScriptArguments.isPath(path), "without_v2", path);
+            case Probe.Flags(_, var program, var words, var variables) ->
+                argumentsIfSafe(
+                        ScriptArguments.isEtcdProgram(program)
+                                && ScriptArguments.areFlags(words)
+                                && ScriptArguments.areFlags(variables),
+                        "flags",
+                        program,
+                        joinLines(words),
+                        joinLines(variables));
+            case Probe.BackupTool _ -> argumentsIfSafe(true, "backup_tool");
+            case Probe.Connection(_, var to) ->
+                argumentsIfSafe(true, "connection", to.host(), Integer.toString(to.port()));
+            case Probe.Listener(_, var port) -> argumentsIfSafe(true, "listener", Integer.toString(port));
+        };
+    }
+
+    /// The leading `=` keeps an empty word from getting lost.
+    private static String joinLines(List<String> words) {
+        return words.stream().map(word -> "=" + word + "\n").collect(Collectors.joining());
+    }
+
+    private static Optional<List<String>> argumentsIfSafe(boolean safe, String... words) {
+        return safe ? Optional.of(List.of(words)) : Optional.empty();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.quorate.host;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.OptionalLong;
+
+/// A journald cursor (`s=ID;i=NUMBER;...;t=MICROS;...`, in hexadecimal). Only the fields that measure the gap between
+/// two cursors are read. Entries are numbered across all units of a host.
+final class JournalCursor {
+    private JournalCursor() {}
+
+    /// Describes the gap when the host has removed the entry `lost`, after which we wanted to continue reading.
+    static String describeGap(String lost, String found) {
+        var from = readHexField(lost, "i=");
+        var to = readHexField(found, "i=");
+        var count = from.isPresent() && to.isPresent() && readField(lost, "s=").equals(readField(found, "s="))
+                ? Math.max(0, to.getAsLong() - from.getAsLong() - 1) + " entries of all units"
+                : "an unknown number of entries";
+        return "lines may be missing here: " + count + formatTime(lost, "", " from ") + formatTime(found, " up to", " ")
+                + " are between what we read and what the host still has";
+    }
+
+    private static String formatTime(String cursor, String before, String between) {
+        var micros = readHexField(cursor, "t=");
+        try {
+            return micros.isEmpty()
+                    ? ""
+                    : before
+                            + between
+                            + Instant.EPOCH
+                                    .plus(micros.getAsLong(), ChronoUnit.MICROS)
+                                    .truncatedTo(ChronoUnit.SECONDS);
+        } catch (DateTimeException | ArithmeticException e) {
+            return "";
+        }
+    }
+
+    private static OptionalLong readHexField(String cursor, String name) {
+        try {
+            return OptionalLong.of(Long.parseLong(readField(cursor, name), 16));
+        } catch (NumberFormatException e) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private static String readField(String cursor, String name) {
+        return Arrays.stream(cursor.split(";", -1))
+                .filter(field -> field.startsWith(name))
+                .map(field -> field.substring(name.length()))
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,150 @@
+package dev.quorate.host;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.redaction.LineRedactor;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.run.OutputGapMarker;
+import dev.quorate.host.script.ScriptArguments;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Turns the output of follow.sh into readable lines, and remembers the position in the journal.
+final class JournalLineParser {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String FROM = "from ";
+    private static final String DROPPED = "N_DROPPED";
+    private static final String SUPPRESSED =
+            " lines of this unit were suppressed by journald: they came too fast for it";
+    private static final String NO_TEXT = "[an entry without a text, or with one too long for journalctl]";
+
+    private final LineRedactor redaction;
+    private final Consumer<String> sink;
+    private final ContainerLogParser file = new ContainerLogParser();
+    private String cursor = "";
+
+    /// The previous connection's last entry. The host sends it first if it still has it. Empty once it has arrived.
+    private String known = "";
+
+    private long from;
+    private boolean ended;
+
+    JournalLineParser(Redactor redaction, Consumer<String> sink) {
+        this.redaction = new LineRedactor(redaction);
+        this.sink = sink;
+    }
+
+    /// The cursor of the last entry that was handed on; empty before the first.
+    synchronized String cursor() {
+        return cursor;
+    }
+
+    /// Starts reading over a new connection, which begins with the last entry of the previous one.
+    synchronized void restart() {
+        known = cursor;
+    }
+
+    /// Returns the host's time, in microseconds, from which the first connection read entries; zero until it is
+    /// known.
+    synchronized long startMicros() {
+        return from;
+    }
+
+    /// Takes those entries of a second reading that have not arrived yet, and no line after them.
+    synchronized void endWith(List<String> entries) {
+        var last = cursor;
+        known = "";
+        entries.stream()
+                .dropWhile(entry -> !last.isEmpty() && !last.equals(readCursor(entry)))
+                .skip(last.isEmpty() ? 0 : 1)
+                .filter(entry -> entry.startsWith("{"))
+                .forEach(this::accept);
+        ended = true;
+    }
+
+    private static String readCursor(String entry) {
+        try {
+            return JSON.readTree(entry).path("__CURSOR").asText();
+        } catch (JsonProcessingException _) {
+            return "";
+        }
+    }
+
+    synchronized void accept(String line) {
+        if (ended) {
+            return;
+        }
+        if (line.startsWith(FROM)) {
+            parseStartTime(line.substring(FROM.length()));
+            return;
+        }
+        if (ContainerLogParser.isContainerLine(line)) {
+            file.parseIfNew(line, Instant.EPOCH.plus(from, ChronoUnit.MICROS))
+                    .map(redaction::redactNext)
+                    .map(OutputGapMarker::escapeHostLine)
+                    .ifPresent(sink);
+            return;
+        }
+        try {
+            acceptEntry(JSON.readTree(line));
+        } catch (JsonProcessingException e) {
+            sink.accept(OutputGapMarker.of("an entry of the journal that cannot be read"));
+        }
+    }
+
+    private void parseStartTime(String micros) {
+        if (from == 0 && micros.matches("\\d{1,18}")) {
+            from = Long.parseLong(micros);
+        }
+    }
+
+    private void acceptEntry(JsonNode entry) {
+        var reached = entry.path("__CURSOR").asText();
+        if (!known.isEmpty()) {
+            var isThere = known.equals(reached);
+            var lost = known;
+            known = "";
+            if (isThere) {
+                return;
+            }
+            sink.accept(OutputGapMarker.of(JournalCursor.describeGap(lost, reached)));
+        }
+        if (isSuppression(entry)) {
+            sink.accept(OutputGapMarker.of(entry.path(DROPPED).asText() + SUPPRESSED));
+        } else {
+            readMessage(entry.path("MESSAGE"))
+                    .lines()
+                    .map(redaction::redactNext)
+                    .map(OutputGapMarker::escapeHostLine)
+                    .forEach(sink);
+        }
+        if (ScriptArguments.isCursor(reached)) {
+            cursor = reached;
+        }
+    }
+
+    /// Detects journald's own suppression message. An entry written by a program can have neither of these fields.
+    private static boolean isSuppression(JsonNode entry) {
+        return entry.path("_TRANSPORT").asText().equals("driver")
+                && entry.path(DROPPED).asText().matches("\\d{1,18}");
+    }
+
+    /// journalctl returns invalid UTF-8 and text with control characters as an array of bytes. It returns a field that
+    /// occurs twice in an entry as an array of its values.
+    private static String readMessage(JsonNode message) {
+        if (!message.isArray()) {
+            return message.isTextual() ? message.asText() : NO_TEXT;
+        }
+        if (message.path(0).isTextual()) {
+            return message.path(0).asText();
+        }
+        var bytes = new ByteArrayOutputStream();
+        message.forEach(b -> bytes.write(b.asInt()));
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+}

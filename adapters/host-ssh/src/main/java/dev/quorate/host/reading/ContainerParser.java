@@ -1,0 +1,107 @@
+package dev.quorate.host.reading;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Reads from a report the facts of the container in which a unit runs etcd.
+record ContainerParser(ScriptOutput report, UnitParser systemd) {
+    /// A container counts as up as soon as it starts, but one in a crash loop does not live this long.
+    private static final int SETTLED_SECONDS = 2;
+
+    /// The unit with its container, if it has one. Empty for a kubelet without a manifest that can be read.
+    Optional<UnitFacts> addContainer(UnitFacts unit) {
+        return Container.isKubelet(unit.name())
+                ? PodManifestParser.parseEtcdPod(report.text("manifest"))
+                        .map(pod -> withPod(unit, pod.with(new RivalManifestFinder(report, pod).findRivals())))
+                : Optional.of(ContainerRun.of(unit.expanded(unit.arguments()))
+                        .map(run -> withRunContainer(unit, run))
+                        .orElse(unit));
+    }
+
+    private UnitFacts withRunContainer(UnitFacts unit, ContainerRun run) {
+        var variables = new TreeMap<String, String>();
+        var unread = new ArrayList<String>();
+        run.values("--env-file")
+                .forEach(path -> report.findSection("variables-file", path)
+                        .ifPresentOrElse(
+                                file -> variables.putAll(ContainerRun.variables(
+                                        file.text("variables").lines(), unit.environment())),
+                                () -> unread.add(path)));
+        variables.putAll(run.variables(unit.environment()));
+        var mounts = run.mounts();
+        mounts.replaceAll((_, source) -> source.startsWith("/") ? source : findVolumePath(source));
+        var young = unit.restarts() > 0
+                && parseNumber(report.text("uptime")) - systemd.activeSinceSeconds() < SETTLED_SECONDS;
+        var state = new UnitState(
+                young && unit.running() ? "activating" : unit.activeState(), unit.subState(), unit.mainPid());
+        return copyUnit(
+                unit,
+                state,
+                unit.enablement(),
+                new Container(run.engine(), run.image(), run.command(), variables, mounts, unread, ""));
+    }
+
+    private String findVolumePath(String name) {
+        return report.values("volume").stream()
+                .filter(line -> line.startsWith(name + " "))
+                .map(line -> line.substring(name.length() + 1))
+                .findFirst()
+                .orElse("");
+    }
+
+    private record UnitState(String active, String sub, long pid) {}
+
+    private UnitFacts withPod(UnitFacts kubelet, Container pod) {
+        var parked = !report.text("manifest-file").equals(Container.MANIFEST);
+        return copyUnit(kubelet, readPodState(kubelet, parked), parked ? "disabled" : "enabled", pod);
+    }
+
+    /// `pod-process` has etcd's process id and its age in seconds.
+    private UnitState readPodState(UnitFacts kubelet, boolean parked) {
+        var process = report.text("pod-process").split(" ", -1);
+        if (process.length == 2) {
+            return new UnitState(
+                    process[1].isEmpty() || parseNumber(process[1]) >= SETTLED_SECONDS ? "active" : "activating",
+                    "running",
+                    parseNumber(process[0]));
+        }
+        if (kubelet.stopped()) {
+            return new UnitState(kubelet.activeState(), kubelet.subState(), 0);
+        }
+        return parked && !kubelet.masked()
+                ? new UnitState("inactive", Container.NO_MANIFEST, 0)
+                : new UnitState("activating", "auto-restart", 0);
+    }
+
+    private static UnitFacts copyUnit(UnitFacts unit, UnitState state, String enablement, Container container) {
+        var pod = container.isPod();
+        return new UnitFacts(
+                unit.name(),
+                unit.fragmentPath(),
+                "",
+                unit.loadState(),
+                state.active(),
+                state.sub(),
+                unit.restart(),
+                unit.restarts(),
+                unit.needsReload(),
+                unit.dropIns(),
+                unit.loadedDropIns(),
+                pod ? new TreeMap<>() : unit.environment(),
+                unit.environmentFiles(),
+                pod ? container.command() : unit.arguments(),
+                state.pid(),
+                enablement,
+                Optional.empty(),
+                unit.settingsFiles(),
+                Optional.of(container));
+    }
+
+    private static long parseNumber(String text) {
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+}

@@ -1,0 +1,188 @@
+package dev.quorate.host.reading;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.EtcdProcess;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostLookups;
+import dev.quorate.core.cluster.HostTimes;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.redaction.Redactor;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Turns the report of examine.sh into values. A part that is missing or malformed is left out.
+public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
+    private static final String NUMBER = "(\\d{1,18})";
+    private static final int KIB = 1024;
+
+    /// Block size, blocks, free blocks, inodes and free inodes; on a second line the mount point, device and options.
+    private static final Pattern DISK = Pattern.compile((NUMBER + "\\s").repeat(5) + "(/\\S*) (\\S+) (\\S+)");
+
+    private static final Pattern FILE = Pattern.compile("(?m)^" + NUMBER + " (/.{1,300})$");
+    private static final Pattern DATED = Pattern.compile("(?m)^(\\d{1,11}) " + NUMBER + " (/.{1,300})$");
+    private static final Pattern ACCESS =
+            Pattern.compile("(?m)^(READ|ENTER|RUN|WRITE) (ALLOWED|DENIED|MISSING) (\\d{1,11}) (/[\\w./@:+-]{1,300})$");
+    private static final Pattern LIMIT = Pattern.compile("(?m)^([A-Za-z.]{1,20})=" + NUMBER + "$");
+    private static final Pattern ADDRESS = Pattern.compile(" inet6? ([0-9a-f.:]{2,45})");
+    private static final Pattern LISTENER =
+            Pattern.compile(":(\\d{1,5}) .*?users:\\(\\(\"([^\"]{1,64})\",pid=" + NUMBER);
+
+    public HostExam parse(Map<Role, String> certificateFiles) {
+        return new HostExam(
+                        new HostLogParser(report, redaction).parseLines(),
+                        parseCertificates(certificateFiles),
+                        report.values("disk").stream()
+                                .distinct()
+                                .flatMap(disk -> parseDisk(disk).stream())
+                                .toList(),
+                        parseFiles(String.join("\n", report.values("files"))),
+                        parseMemory(),
+                        parseProcess(),
+                        findMatches(ADDRESS, "addresses")
+                                .map(found -> found.group(1))
+                                .toList(),
+                        findMatches(LISTENER, "listeners")
+                                .map(found -> new HostExam.Listener(
+                                        Integer.parseInt(found.group(1)),
+                                        parseGroup(found, 3),
+                                        redaction.redactLine(found.group(2))))
+                                .distinct()
+                                .toList())
+                .with(parseTimes(), SocketStatsParser.parse(report.text("connections")))
+                .with(parseLookups());
+    }
+
+    private HostLookups parseLookups() {
+        return new HostLookups(
+                findMatches(ACCESS, "access")
+                        .map(found -> new HostLookups.PathAccess(
+                                found.group(4),
+                                HostLookups.Use.valueOf(found.group(1)),
+                                HostLookups.Access.valueOf(found.group(2)),
+                                Instant.ofEpochSecond(parseGroup(found, 3))))
+                        .toList(),
+                report.values("user").stream().findFirst().map("yes"::equals),
+                report.values("unresolved"));
+    }
+
+    private HostTimes parseTimes() {
+        var files = new HashMap<String, HostTimes.File>();
+        findMatches(DATED, "setup")
+                .forEach(file -> files.put(
+                        file.group(3),
+                        new HostTimes.File(Instant.ofEpochSecond(parseGroup(file, 1)), parseGroup(file, 2))));
+        return new HostTimes(
+                findSeconds("clock").flatMap(now -> findSeconds("age").map(age -> Instant.ofEpochSecond(now - age))),
+                findSeconds("ready").map(Instant::ofEpochSecond),
+                files);
+    }
+
+    private Optional<Long> findSeconds(String key) {
+        return findMatches(Pattern.compile("(?m)^ *(\\d{1,11})$"), key)
+                .findFirst()
+                .map(found -> parseGroup(found, 1));
+    }
+
+    private Map<Role, Symptoms.Certificate> parseCertificates(Map<Role, String> files) {
+        var found = new EnumMap<Role, Symptoms.Certificate>(Role.class);
+        files.forEach((role, path) -> {
+            var pem = report.sectionOrEmpty("certificate-file", path).text("certificates");
+            var inFile = Pattern.compile("(?=-----BEGIN )")
+                    .splitAsStream(pem)
+                    .flatMap(one -> SymptomsParser.certificate(path, one).stream());
+            var counting = role == Role.CLIENT_CA || role == Role.PEER_CA
+                    ? inFile.max(Comparator.comparing(Symptoms.Certificate::until))
+                    : inFile.findFirst();
+            counting.ifPresent(certificate -> found.put(role, certificate.in(CertificateChain.parse(pem))));
+        });
+        return found;
+    }
+
+    private Optional<HostExam.FileSystem> parseDisk(String text) {
+        var parts = DISK.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        var options = List.of(parts.group(8).split(",", -1));
+        return Optional.of(new HostExam.FileSystem(
+                redaction.redactLine(parts.group(6)),
+                redaction.redactLine(parts.group(7)),
+                parseGroup(parts, 1) * parseGroup(parts, 2),
+                parseGroup(parts, 1) * parseGroup(parts, 3),
+                parseGroup(parts, 4),
+                parseGroup(parts, 5),
+                options.contains("ro") || options.contains("emergency_ro"),
+                parseFiles(report.sectionOrEmpty("largest-on", parts.group(6)).text("largest"))));
+    }
+
+    private List<HostExam.SizedFile> parseFiles(String text) {
+        return FILE.matcher(text)
+                .results()
+                .map(file -> new HostExam.SizedFile(redaction.redactLine(file.group(2)), parseGroup(file, 1)))
+                .toList();
+    }
+
+    private Optional<HostExam.Memory> parseMemory() {
+        var limits = new TreeMap<String, Long>();
+        findMatches(LIMIT, "limits").forEach(limit -> limits.put(limit.group(1), parseGroup(limit, 2)));
+        return findNumber("memory", "MemTotal:")
+                .flatMap(total -> findNumber("memory", "MemAvailable:")
+                        .map(available -> new HostExam.Memory(total * KIB, available * KIB, limits)));
+    }
+
+    private Optional<EtcdProcess> parseProcess() {
+        return findNumber("process", "Pid:")
+                .flatMap(pid -> findNumber("process", "started")
+                        .map(started -> new EtcdProcess(
+                                pid,
+                                parseProcessState(),
+                                Instant.ofEpochSecond(started),
+                                findNumber("process", "VmRSS:").orElse(0L) * KIB,
+                                findNumber("process", "open").orElse(0L),
+                                findNumber("process", "Max open files").orElse(Long.MAX_VALUE),
+                                parseThrottling())));
+    }
+
+    private EtcdProcess.State parseProcessState() {
+        if (findNumber("group", "frozen").orElse(0L) == 1) {
+            return EtcdProcess.State.FROZEN;
+        }
+        return report.text("process").lines().anyMatch(line -> line.matches("State:\\s+[Tt] .*"))
+                ? EtcdProcess.State.STOPPED
+                : EtcdProcess.State.RUNNING;
+    }
+
+    /// `cpu.max` is the one line that consists of two numbers: the quota and the period.
+    private Optional<HostExam.Throttling> parseThrottling() {
+        return findMatches(Pattern.compile("(?m)^" + NUMBER + " ([1-9]\\d{0,17})$"), "group")
+                .findFirst()
+                .map(most -> new HostExam.Throttling(
+                        (double) parseGroup(most, 1) / parseGroup(most, 2),
+                        findNumber("group", "nr_periods").orElse(0L),
+                        findNumber("group", "nr_throttled").orElse(0L)));
+    }
+
+    private Optional<Long> findNumber(String key, String name) {
+        return findMatches(Pattern.compile("(?m)^" + name + "[ \\t]+" + NUMBER + "\\b"), key)
+                .findFirst()
+                .map(found -> parseGroup(found, 1));
+    }
+
+    private Stream<MatchResult> findMatches(Pattern pattern, String key) {
+        return report.values(key).stream().flatMap(text -> pattern.matcher(text).results());
+    }
+
+    private static long parseGroup(MatchResult found, int group) {
+        return Long.parseLong(found.group(group));
+    }
+}

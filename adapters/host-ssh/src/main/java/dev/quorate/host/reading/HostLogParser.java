@@ -1,0 +1,68 @@
+package dev.quorate.host.reading;
+
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.redaction.LineRedactor;
+import dev.quorate.core.redaction.Redactor;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/// Reads the logs in the report of examine.sh, and merges them by time.
+
+record HostLogParser(ScriptOutput report, Redactor redaction) {
+    private static final int MOST_LINES = 400;
+
+    /// journalctl's short-unix: `SECONDS.MICROS HOST PROGRAM[PID]: TEXT`.
+    private static final Pattern JOURNAL = Pattern.compile("(?s)(\\d{1,11})\\.(\\d{6}) \\S+ (\\S+): (.*)");
+
+    /// A pod's file has `TIME STREAM F|P TEXT`; `docker logs` leaves out the middle.
+    private static final Pattern CONTAINER = Pattern.compile("(?s)(\\d{4}-\\S{15,40}) (?:std(?:out|err) [FP] )?(.*)");
+
+    List<LogLine> parseLines() {
+        var all = Stream.of(
+                        parseAndRedact("journal", line -> parseJournalLine(line, Source.ETCD)),
+                        parseAndRedact("kubelet", line -> parseJournalLine(line, Source.KUBELET)),
+                        parseAndRedact("container", HostLogParser::parseContainerLine),
+                        parseAndRedact("kernel", line -> parseJournalLine(line, Source.KERNEL)))
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(LogLine::at))
+                .toList();
+        return all.subList(Math.max(0, all.size() - MOST_LINES), all.size());
+    }
+
+    private List<LogLine> parseAndRedact(String key, Function<String, Optional<LogLine>> reader) {
+        var blocks = new LineRedactor(redaction);
+        return report.values(key).stream()
+                .flatMap(String::lines)
+                .flatMap(line -> reader.apply(line).stream())
+                .map(line -> new LogLine(line.at(), line.source(), blocks.redactNext(line.text())))
+                .toList();
+    }
+
+    /// systemd's child reports a failed start under the name of the program in parentheses, or as `systemd`.
+    private static Optional<LogLine> parseJournalLine(String line, Source usual) {
+        var parts = JOURNAL.matcher(line);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        var at = Instant.ofEpochSecond(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)) * 1000);
+        var bySystemd = parts.group(3).startsWith("systemd[") || parts.group(3).startsWith("(");
+        return Optional.of(new LogLine(at, bySystemd ? Source.SYSTEMD : usual, parts.group(4)));
+    }
+
+    private static Optional<LogLine> parseContainerLine(String line) {
+        var parts = CONTAINER.matcher(line);
+        try {
+            return parts.matches()
+                    ? Optional.of(new LogLine(Instant.parse(parts.group(1)), parts.group(2)))
+                    : Optional.empty();
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.quorate.host.reading;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The processes that listen on etcd's ports, and whether something other than a unit manages one of them.
+record PortOwners(List<ListeningProcess> holders) {
+    /// Maps parts of a control group's path to the program that makes such groups. The first match counts.
+    /// Outer ones come first, because kubelet's pods are containerd's containers.
+    private static final List<Map.Entry<String, String>> MANAGERS = List.of(
+            Map.entry("kube", "kubelet (a static pod)"),
+            Map.entry("k3s", "k3s"),
+            Map.entry("rke2", "rke2"),
+            Map.entry("k0s", "k0s"),
+            Map.entry("docker", "docker"),
+            Map.entry("libpod", "podman"),
+            Map.entry("crio", "CRI-O"),
+            Map.entry("containerd", "containerd"),
+            Map.entry("/user.slice", "a person's login session"),
+            Map.entry("/machine.slice", "a container of systemd-machined"));
+
+    /// Programs that are etcd, embed it or proxy it. Others, such as a web server on port 2379, prove nothing.
+    private static final List<String> PROGRAMS = List.of("etcd", "docker-proxy", "rootlessport", "k3s", "rke2", "k0s");
+
+    /// A unit such as kube-etcd.service is nobody else's. look.sh decides in the same way.
+    private static final Pattern OWN_UNIT =
+            Pattern.compile("(?m)^(?!/user\\.slice|/machine\\.slice).*/[^/\\n]*etcd[^/\\n]*\\.service$");
+
+    PortOwners {
+        holders = List.copyOf(holders);
+    }
+
+    /// `groups`: the paths of its control groups.
+    record ListeningProcess(String pid, String program, String groups) {}
+
+    /// Parses values that each have `PID NAME` on the first line, and below it one control group per line.
+    static PortOwners parse(List<String> values) {
+        return new PortOwners(values.stream().map(PortOwners::parseProcess).toList());
+    }
+
+    Optional<String> findForeignManager() {
+        return holders.stream()
+                .filter(listeningProcess -> PROGRAMS.stream().anyMatch(listeningProcess.program()::startsWith))
+                .flatMap(listeningProcess -> findManager(listeningProcess).stream())
+                .findFirst();
+    }
+
+    String describe() {
+        return holders.isEmpty()
+                ? "no process listens on port 2379 or 2380"
+                : "ports 2379 and 2380 belong to "
+                        + String.join(
+                                ", ",
+                                holders.stream()
+                                        .map(ListeningProcess::program)
+                                        .distinct()
+                                        .toList());
+    }
+
+    private static Optional<String> findManager(ListeningProcess listeningProcess) {
+        if (OWN_UNIT.matcher(listeningProcess.groups()).find()) {
+            return Optional.empty();
+        }
+        var place = listeningProcess.groups() + "\n" + listeningProcess.program();
+        return MANAGERS.stream()
+                .filter(keeper -> place.contains(keeper.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    private static ListeningProcess parseProcess(String value) {
+        var end = value.indexOf('\n') < 0 ? value.length() : value.indexOf('\n');
+        var head = value.substring(0, end).split(" ", 2);
+        return new ListeningProcess(head[0], head.length > 1 ? head[1] : "", value.substring(end));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.quorate.host.reading;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+
+/// Collects systemd's warnings about a unit's files after a reload, from its journal and from systemd-analyze.
+/// `daemon-reload` itself returns 0 for every broken drop-in.
+public final class SystemdWarnings {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /// Syslog's "warning"; lower is worse.
+    private static final int WARNING = 4;
+
+    /// systemd's SD_MESSAGE_INVALID_CONFIGURATION. Other messages with an id report what a process did (it exited, its
+    /// start failed). They may fall into the same second, but are not complaints about a file.
+    private static final String INVALID_CONFIGURATION = "c772d24e9a884cbeb9ea12625c306c01";
+
+    private static final String FROM_JOURNAL = "journal ";
+    private static final String FROM_ANALYZE = "verify ";
+
+    private SystemdWarnings() {}
+
+    public static List<String> findForUnit(String unit, List<String> lines) {
+        var complaints = new LinkedHashSet<String>();
+        for (var line : lines) {
+            if (line.startsWith(FROM_JOURNAL)) {
+                parseJournalEntry(unit, line.substring(FROM_JOURNAL.length())).ifPresent(complaints::add);
+            } else if (line.startsWith(FROM_ANALYZE) && line.contains(unit)) {
+                complaints.add(line.substring(FROM_ANALYZE.length()).strip());
+            }
+        }
+        return withoutRepeats(List.copyOf(complaints));
+    }
+
+    /// systemd-analyze repeats the journal's complaints, with the unit's name in front.
+    private static List<String> withoutRepeats(List<String> complaints) {
+        return complaints.stream()
+                .filter(one -> complaints.stream().noneMatch(other -> !other.equals(one) && one.endsWith(other)))
+                .toList();
+    }
+
+    private static Optional<String> parseJournalEntry(String unit, String json) {
+        try {
+            var entry = JSON.readTree(json);
+            return isWarning(entry)
+                            && (readField(entry, "UNIT").equals(unit)
+                                    || readField(entry, "MESSAGE").contains(unit))
+                    ? Optional.of(readField(entry, "MESSAGE"))
+                    : Optional.empty();
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isWarning(JsonNode entry) {
+        var id = readField(entry, "MESSAGE_ID");
+        return entry.path("PRIORITY").asInt(WARNING + 1) <= WARNING
+                && (id.isEmpty() || id.equals(INVALID_CONFIGURATION));
+    }
+
+    private static String readField(JsonNode entry, String field) {
+        return entry.path(field).asText();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.quorate.host.script;
+
+import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.redaction.Redactor;
+import java.time.Duration;
+
+/// The result of one command on a host.
+public sealed interface ScriptOutcome {
+    /// The command finished and its exit status is known. `took` excludes the time to connect.
+    record Exited(int status, String out, String err, Duration took) implements ScriptOutcome {
+        /// Quotes stderr, or gives the exit status if the command printed nothing there.
+        public String describeFailure(Redactor redaction) {
+            var said = redaction.quoteStderr(err);
+            return said.isEmpty() ? "exit status " + status : said;
+        }
+    }
+
+    /// The command was never sent or never got our start signal, so nothing happened. `why` is one clause, `instead` a
+    /// sentence.
+    record NotSent(Obstacle obstacle, String why, String instead) implements ScriptOutcome {}
+
+    /// The command was sent and its result is unknown. `obstacle` is TIMEOUT if time ran out.
+    record Lost(Obstacle obstacle, String why) implements ScriptOutcome {}
+}

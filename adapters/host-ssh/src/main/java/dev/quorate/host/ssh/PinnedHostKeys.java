@@ -1,0 +1,163 @@
+package dev.quorate.host.ssh;
+
+import com.hierynomus.sshj.userauth.certificate.Certificate;
+import dev.quorate.core.cluster.Sha256;
+import java.io.IOException;
+import java.io.StringReader;
+import java.security.PublicKey;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.schmizz.sshj.common.Buffer;
+import net.schmizz.sshj.common.KeyType;
+import net.schmizz.sshj.common.LoggerFactory;
+import net.schmizz.sshj.transport.verification.OpenSSHKnownHosts;
+
+/// The host keys that an operator pinned. No key is ever learned, and a host with another key is rejected. sshj
+/// reports unknown and changed keys alike, with an MD5 fingerprint; this class distinguishes them.
+final class PinnedHostKeys extends OpenSSHKnownHosts {
+    static final int DEFAULT_PORT = 22;
+
+    /// RSA keys sign with SHA-2 since OpenSSH 8.8. known_hosts names the key type; the protocol names the signature.
+    private static final List<String> RSA_SIGNATURES = List.of("rsa-sha2-512", "rsa-sha2-256");
+
+    private static final Pattern ENTRY =
+            Pattern.compile("|#.*|(?:@\\S++\\s++)?\\S++\\s++(?:ssh|ecdsa|sk)-\\S++\\s++[A-Za-z0-9+/=]++(?:\\s.*)?");
+
+    private final List<String> lines;
+    private final List<RevokedKey> revoked;
+    private volatile Optional<Rejection> rejection = Optional.empty();
+
+    PinnedHostKeys(String knownHosts, LoggerFactory logs) throws IOException {
+        super(new StringReader(knownHosts), logs);
+        lines = knownHosts.lines().map(String::strip).toList();
+        revoked = entries().stream().flatMap(RevokedKey::of).toList();
+        // A revoked key says nothing about which key the host should show.
+        entries().removeIf(entry -> RevokedKey.of(entry).findAny().isPresent());
+    }
+
+    /// Why the key was not accepted. `why` is one clause, `instead` a sentence.
+    record Rejection(String why, String instead) {}
+
+    Optional<Rejection> rejection() {
+        return rejection;
+    }
+
+    /// Requests the pinned key types first, because a host presents only the key of the type requested first.
+    @Override
+    public List<String> findExistingAlgorithms(String host, int port) {
+        var types = super.findExistingAlgorithms(host, port);
+        return types.contains(KeyType.RSA.toString())
+                ? Stream.concat(types.stream(), RSA_SIGNATURES.stream()).toList()
+                : types;
+    }
+
+    /// Rejects a revoked key regardless of other lines and of their order.
+    @Override
+    public boolean verify(String host, int port, PublicKey key) {
+        if (revoked.stream().anyMatch(line -> line.forbids(host, port, key))) {
+            rejection = Optional.of(new Rejection(
+                    "its host key is revoked in the known-hosts file: it shows " + describeKey(key),
+                    "Do not trust that key again: give the host a new one (ssh-keygen -A makes those that are missing)"
+                            + " and pin it."));
+            return false;
+        }
+        return super.verify(host, port, key);
+    }
+
+    /// sshj also calls this if the host is pinned with another key type. That is a changed key, not an unknown one.
+    @Override
+    protected boolean hostKeyUnverifiableAction(String host, PublicKey key) {
+        if (entries().stream().anyMatch(entry -> appliesTo(entry, host))) {
+            return hostKeyChangedAction(host, key);
+        }
+        rejection = Optional.of(new Rejection(
+                "its host key is not pinned: it shows " + describeKey(key) + describeBadLine(),
+                "Compare the fingerprint on the host's own console (ssh-keygen -lf of its host key) and add the key to"
+                        + " the known-hosts file."));
+        return false;
+    }
+
+    @Override
+    protected boolean hostKeyChangedAction(String host, PublicKey key) {
+        rejection = Optional.of(new Rejection(
+                "its host key is not the pinned one: it shows " + describeKey(key),
+                "Find out why before you continue: the host was reinstalled, or another machine answers in its place."
+                        + " If it was reinstalled, replace its line in the known-hosts file."));
+        return false;
+    }
+
+    /// Names the first malformed line. Mail programs wrap long lines, and a line from a `.pub` file lacks the host.
+    private String describeBadLine() {
+        return IntStream.range(0, lines.size())
+                .filter(at -> !ENTRY.matcher(lines.get(at)).matches())
+                .mapToObj(at -> "; line " + (at + 1) + " of the known-hosts file is not HOST TYPE KEY on one line")
+                .findFirst()
+                .orElse("");
+    }
+
+    private static boolean appliesTo(KnownHostEntry entry, String host) {
+        try {
+            return entry.getType() != null && entry.appliesTo(entry.getType(), host);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static String describeKey(PublicKey key) {
+        return KeyType.fromKey(key) + " " + fingerprint(key);
+    }
+
+    /// Returns the fingerprint as `ssh-keygen -l` prints it.
+    static String fingerprint(PublicKey key) {
+        return "SHA256:"
+                + Base64.getEncoder()
+                        .withoutPadding()
+                        .encodeToString(Sha256.newDigest().digest(encodeKey(key)));
+    }
+
+    private static byte[] encodeKey(PublicKey key) {
+        return new Buffer.PlainBuffer().putPublicKey(key).getCompactData();
+    }
+
+    /// A line `@revoked HOSTS TYPE KEY`.
+    private record RevokedKey(KnownHostEntry line, String key) {
+        private static final String MARKER = "@revoked";
+        private static final int AT_KEY = 3;
+
+        static Stream<RevokedKey> of(KnownHostEntry entry) {
+            var words = entry instanceof HostEntry ? entry.getLine().split(" ", -1) : new String[0];
+            return words.length > AT_KEY && words[0].equals(MARKER)
+                    ? Stream.of(new RevokedKey(entry, words[AT_KEY]))
+                    : Stream.empty();
+        }
+
+        /// Also matches certificates of a revoked authority or a revoked key. A line without a port applies to all
+        /// ports of the host.
+        boolean forbids(String host, int port, PublicKey shown) {
+            return (appliesTo(host) || (port != DEFAULT_PORT && appliesTo("[" + host + "]:" + port)))
+                    && encodeKeys(shown).anyMatch(key::equals);
+        }
+
+        private boolean appliesTo(String host) {
+            try {
+                return line.appliesTo(host.toLowerCase(Locale.ROOT));
+            } catch (IOException e) {
+                return true;
+            }
+        }
+
+        private static Stream<String> encodeKeys(PublicKey shown) {
+            return Stream.concat(
+                            Stream.of(encodeKey(shown)),
+                            shown instanceof Certificate<?> certificate
+                                    ? Stream.of(encodeKey(certificate.getKey()), certificate.getSignatureKey())
+                                    : Stream.empty())
+                    .map(Base64.getEncoder()::encodeToString);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.quorate.host.ssh;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import javax.net.SocketFactory;
+
+/// Captures what an sshd sends before its identification. An sshd that rejects a connection gives the reason there in
+/// plain text, which sshj discards.
+final class SshBanner {
+    /// OpenSSH 9.8 and newer says this to an address that it has penalized, and hangs up.
+    private static final String NOT_NOW = "Not allowed at this time";
+
+    private final StringBuilder said = new StringBuilder();
+
+    boolean isRejecting() {
+        return said.indexOf(NOT_NOW) == 0;
+    }
+
+    /// Returns a factory for a direct socket that captures this text.
+    SocketFactory newSocketFactory() {
+        return new FixedSocketFactory(new Socket() {
+            @Override
+            public InputStream getInputStream() throws IOException {
+                return captureBanner(super.getInputStream());
+            }
+        });
+    }
+
+    /// Returns a factory that hands out this socket, which captures the text from now on.
+    SocketFactory newSocketFactory(ForwardedSocket forwarded) {
+        forwarded.wrapInput(this::captureBanner);
+        return new FixedSocketFactory(forwarded);
+    }
+
+    /// sshj reads the identification byte by byte, and everything after it in larger pieces.
+    private InputStream captureBanner(InputStream stream) {
+        return new FilterInputStream(stream) {
+            @Override
+            public int read() throws IOException {
+                var one = super.read();
+                if (one >= 0 && said.length() < NOT_NOW.length()) {
+                    said.append((char) one);
+                }
+                return one;
+            }
+
+            @Override
+            public int read(byte[] into, int from, int length) throws IOException {
+                return in.read(into, from, length);
+            }
+        };
+    }
+
+    /// sshj asks for one socket without an address, and connects it unless it is connected.
+    private static final class FixedSocketFactory extends SocketFactory {
+        private final Socket socket;
+
+        FixedSocketFactory(Socket socket) {
+            this.socket = socket;
+        }
+
+        @Override
+        public Socket createSocket() {
+            return socket;
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) throws IOException {
+            return SocketFactory.getDefault().createSocket(host, port);
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
+            return SocketFactory.getDefault().createSocket(host, port, local, localPort);
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) throws IOException {
+            return SocketFactory.getDefault().createSocket(host, port);
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
+            return SocketFactory.getDefault().createSocket(host, port, local, localPort);
+        }
+    }
+}

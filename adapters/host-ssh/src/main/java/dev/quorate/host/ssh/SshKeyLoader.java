@@ -1,0 +1,78 @@
+package dev.quorate.host.ssh;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.userauth.keyprovider.KeyPairWrapper;
+import net.schmizz.sshj.userauth.keyprovider.KeyProvider;
+import net.schmizz.sshj.userauth.password.PasswordUtils;
+
+/// Reads private keys. The files are read for each login, so they can change without a reload. Decrypting is slow on
+/// purpose, so it is done again only after a change.
+final class SshKeyLoader {
+    /// Group read access is left to the configuration, because systemd hands over credentials as group-readable.
+    private static final Set<PosixFilePermission> OF_OTHERS =
+            Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
+
+    private final Map<Path, CachedKey> decoded = new HashMap<>();
+
+    private record CachedKey(String text, Optional<String> passphrase, KeyProvider key) {
+        @Override
+        public String toString() {
+            return "a private key";
+        }
+    }
+
+    /// Returns the plain key, whatever lies beside it. `client` only parses.
+    synchronized KeyProvider read(Path file, Optional<Path> passphraseFile, SSHClient client)
+            throws UnusableKeyException {
+        var text = readSecretFile("the private key", file);
+        // A passphrase may begin or end with a blank, so only the end of the line is dropped.
+        var passphrase = passphraseFile.isEmpty()
+                ? Optional.<String>empty()
+                : Optional.of(
+                        readSecretFile("the passphrase", passphraseFile.get()).replaceFirst("\\R+\\z", ""));
+        var kept = decoded.get(file);
+        if (kept != null && kept.text().equals(text) && kept.passphrase().equals(passphrase)) {
+            return kept.key();
+        }
+        try {
+            var parsed = client.loadKeys(
+                    text, null, PasswordUtils.createOneOff(passphrase.orElse("").toCharArray()));
+            var key = new KeyPairWrapper(parsed.getPublic(), parsed.getPrivate());
+            decoded.put(file, new CachedKey(text, passphrase, key));
+            return key;
+        } catch (IOException | RuntimeException | NoClassDefFoundError e) {
+            // sshj would need BouncyCastle for an encrypted key in one of the older formats.
+            throw new UnusableKeyException(
+                    "the private key " + file + " cannot be used"
+                            + passphraseFile
+                                    .map(at -> " with the passphrase in " + at)
+                                    .orElse(""),
+                    passphraseFile.isPresent()
+                            ? "Check the passphrase. The key must be in OpenSSH's format; `ssh-keygen -p -f " + file
+                                    + "` converts it."
+                            : "It must be a private key in OpenSSH's format. If it has a passphrase, name a file with"
+                                    + " it in `passphrase-file`.");
+        }
+    }
+
+    private static String readSecretFile(String what, Path file) throws UnusableKeyException {
+        try {
+            if (Files.getPosixFilePermissions(file).stream().anyMatch(OF_OTHERS::contains)) {
+                throw new UnusableKeyException(what + " " + file + " can be read by others", "Run: chmod 0600 " + file);
+            }
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UnusableKeyException(
+                    what + " " + file + " cannot be read", "Put it there, mode 0600, owned by the bot's user.");
+        }
+    }
+}

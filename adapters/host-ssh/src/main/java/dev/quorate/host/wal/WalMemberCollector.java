@@ -1,0 +1,81 @@
+package dev.quorate.host.wal;
+
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.StoredMembership;
+import dev.quorate.core.cluster.StoredMembership.ConfChange;
+import dev.quorate.core.database.EtcdDatabase;
+import dev.quorate.core.database.ProtobufFields;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// Collects what a member's Raft snapshot and log say about the members, for [StoredMembership].
+final class WalMemberCollector {
+    private static final long UPDATE_NODE = 2;
+    private static final Pattern SNAPSHOT = Pattern.compile("snapshot (\\d{1,18})");
+    private static final Pattern MEMBER = Pattern.compile("\"Path\":\"/0/members/(\\p{XDigit}+)/raftAttributes\",(.*)");
+
+    private final List<StoredMembers.One> inSnapshot = new ArrayList<>();
+    private final List<ConfChange> changes = new ArrayList<>();
+    private long snapshotIndex;
+    private long firstIndex = Long.MAX_VALUE;
+    private MemberId own = MemberId.NOBODY;
+
+    /// Takes a line of log-end.sh. A snapshot has each member's JSON as a string within its own JSON.
+    void acceptLine(String line) {
+        var snapshot = SNAPSHOT.matcher(line);
+        var member = MEMBER.matcher(line);
+        if (snapshot.matches()) {
+            snapshotIndex = Long.parseLong(snapshot.group(1));
+        } else if (member.matches()) {
+            MemberId.parse(member.group(1))
+                    .ifPresent(id -> inSnapshot.add(
+                            EtcdDatabase.parseMember(id, member.group(2).replace("\\\"", "\""))));
+        }
+    }
+
+    /// `Metadata{NodeID=1}`, `raftpb.Entry{Type=1, Index=3, Data=4}`.
+    void accept(WalRecordReader.Intact record) {
+        if (record.type() == WalEnd.METADATA) {
+            own = new MemberId(record.data().number(1));
+        } else if (record.type() == WalEnd.ENTRY) {
+            var index = record.data().number(3);
+            firstIndex = Math.min(firstIndex, index);
+            // An entry replaces all from its index on.
+            while (!changes.isEmpty() && changes.getLast().index() >= index) {
+                changes.removeLast();
+            }
+            if (record.data().number(1) == WalEnd.CONF_CHANGE) {
+                changes.add(
+                        parseConfChange(index, ProtobufFields.of(record.data().bytes(4))));
+            }
+        }
+    }
+
+    boolean hasSnapshot() {
+        return snapshotIndex > 0;
+    }
+
+    /// The member whose log it is.
+    MemberId ownId() {
+        return own;
+    }
+
+    StoredMembership toMembership(DatabaseEnd database) {
+        return new StoredMembership(
+                database, new StoredMembership.RaftSnapshot(snapshotIndex, inSnapshot), firstIndex, changes);
+    }
+
+    /// `raftpb.ConfChange{Type=2, NodeID=3, Context=4}`. A promotion is an add whose context says so.
+    private static ConfChange parseConfChange(long index, ProtobufFields change) {
+        var json = StandardCharsets.UTF_8.decode(change.bytes(4).duplicate()).toString();
+        var adding = json.contains("\"isPromote\":true") ? ConfChange.Kind.PROMOTE : ConfChange.Kind.ADD;
+        var kind = change.number(2) == WalEnd.REMOVE_NODE
+                ? ConfChange.Kind.REMOVE
+                : change.number(2) == UPDATE_NODE ? ConfChange.Kind.UPDATE : adding;
+        return new ConfChange(index, kind, EtcdDatabase.parseMember(new MemberId(change.number(3)), json));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.quorate.host.wal;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.WalResult;
+import dev.quorate.core.port.WalResult.Damaged;
+import dev.quorate.core.port.WalResult.NotRead;
+import dev.quorate.core.port.WalResult.Read;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptArguments;
+import dev.quorate.host.script.ScriptCommand;
+import dev.quorate.host.script.ScriptOutcome;
+import dev.quorate.host.ssh.Deadline;
+import dev.quorate.host.ssh.SshConnection;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds where a stopped member's log ends and how far its database goes. The last log file is enough, except just
+/// after etcd has started a new file: then the last two are read. If the member list is in doubt, all files since the
+/// newest snapshot are.
+///
+/// - `directory`: the data directory
+/// - `walDirectory`: empty if the log is in the data directory
+public record WalReader(
+        Redactor redaction, SshConnection connection, String directory, String walDirectory, Deadline deadline) {
+    private static final Logger LOG = LoggerFactory.getLogger(WalReader.class);
+
+    /// As a number of files: all that the next start would read.
+    private static final int SINCE_SNAPSHOT = 0;
+
+    /// Whether a process may be writing the log.
+    public enum WalUse {
+        STOPPED,
+        ANY
+    }
+
+    private sealed interface Attempt {}
+
+    private record Finished(WalResult answer, Optional<WalTail> tail) implements Attempt {
+        Finished(WalResult answer) {
+            this(answer, Optional.empty());
+        }
+    }
+
+    private record NoEntry() implements Attempt {}
+
+    public WalResult read(WalUse use, Address host) {
+        return readUntilEntry(use, host).answer();
+    }
+
+    /// Returns empty if the log is in use, damaged or unreachable.
+    public Optional<WalTail> readTail(Address host) {
+        return readUntilEntry(WalUse.STOPPED, host).tail();
+    }
+
+    /// Searches for another member's entry in this log.
+    public Shared findEntry(LogEntry entry) {
+        if (!ScriptArguments.isPath(directory)) {
+            return Shared.UNKNOWN;
+        }
+        var stream = new WalStreamReader(CommittedEntryFinder.forIndex(entry.index()));
+        return runScript(stream, "2", "any", Long.toString(entry.index())) instanceof ScriptOutcome.Exited
+                ? stream.compareEntry(entry)
+                : Shared.UNKNOWN;
+    }
+
+    /// Reads all that the next start would apply again, and finds what etcd 3.6 cannot apply.
+    public Probe.Result checkNoV2Entries() {
+        var stream = new WalStreamReader();
+        if (!(runScript(stream, "1", "any", "replayed") instanceof ScriptOutcome.Exited)
+                || stream.tail().isEmpty()) {
+            return new Probe.Result.Untried(
+                    "I did not get through its log, so run `etcdutl check v2store` of 3.5.32 or a later 3.5 there");
+        }
+        return stream.replaysV2()
+                ? new Probe.Result.Unmet("its log has requests of the v2 API, and the installed 3.6 panics at them")
+                : new Probe.Result.Met();
+    }
+
+    /// Reads a database without its log. Returns empty if it is missing, damaged or out of reach.
+    public static Optional<DatabaseEnd> readDatabase(SshConnection connection, String file, Deadline deadline) {
+        var stream = new WalStreamReader();
+        var command = ScriptCommand.of(HostScript.DATABASE_END, file).withInput(stream.requests());
+        return ScriptArguments.isPath(file) && connection.run(command, stream, deadline) instanceof ScriptOutcome.Exited
+                ? stream.database()
+                : Optional.empty();
+    }
+
+    private Finished readUntilEntry(WalUse use, Address host) {
+        if (!ScriptArguments.isPath(directory)) {
+            return notRead("The data directory is not one that we may name; nothing was sent to " + host + ".");
+        }
+        return switch (readLastFiles(1, use, host)) {
+            case Finished finished -> finished;
+            case NoEntry _ ->
+                switch (readLastFiles(2, use, host)) {
+                    case Finished finished -> finished;
+                    case NoEntry _ ->
+                        notRead(host + ": the log in " + directory
+                                + " has no entry in its last two files. Look for files that were moved away.");
+                };
+        };
+    }
+
+    private Attempt readLastFiles(int count, WalUse use, Address host) {
+        var stream = new WalStreamReader();
+        return switch (runScript(stream, Integer.toString(count), use.name().toLowerCase(Locale.ROOT))) {
+            case ScriptOutcome.NotSent(_, var why, var instead) ->
+                notRead(host + ": " + why + "; nothing was read. " + instead);
+            case ScriptOutcome.Lost(var obstacle, var why) ->
+                notRead(host + ": " + why + (obstacle == Obstacle.TIMEOUT ? "" : " while we read the log")
+                        + ". I only read there, so it is safe to ask again.");
+            case ScriptOutcome.Exited exited ->
+                count != SINCE_SNAPSHOT
+                                && stream.needsEarlierFiles()
+                                && readLastFiles(SINCE_SNAPSHOT, use, host) instanceof Finished whole
+                                && whole.answer() instanceof Read
+                        ? whole
+                        : interpretExit(stream, exited, host);
+        };
+    }
+
+    private ScriptOutcome runScript(WalStreamReader stream, String... arguments) {
+        var all = Stream.concat(Stream.of(directory), Stream.of(arguments)).toArray(String[]::new);
+        var command = ScriptCommand.of(HostScript.LOG_END, all).withInput(stream.requests());
+        return connection.run(command.withWalDirectory(walDirectory), stream, deadline);
+    }
+
+    private Attempt interpretExit(WalStreamReader stream, ScriptOutcome.Exited exited, Address host) {
+        if (!stream.hasStarted()) {
+            return notRead(host + ": sudo without a password does not work for " + connection.user()
+                    + redaction.quoteInParens(exited.err()) + ". Allow it in /etc/sudoers.d.");
+        }
+        return switch (exited.status()) {
+            case 0 ->
+                stream.result()
+                        .map(result -> toAttempt(result, stream, host))
+                        .orElseGet(() -> notRead(host + ": the log in " + directory + " did not arrive whole"
+                                + redaction.quoteInParens(exited.err()) + ". Check that its disk is readable."));
+            case ScriptCommand.TIMED_OUT, ScriptCommand.KILLED ->
+                notRead(host + ": the log in " + directory + " was not read in time. Check the load on the host.");
+            default -> notRead(host + " refused: " + exited.describeFailure(redaction) + ".");
+        };
+    }
+
+    private Attempt toAttempt(WalEnd.Result result, WalStreamReader stream, Address host) {
+        var database = stream.database();
+        return switch (result) {
+            case WalEnd.Found(var end) -> new Finished(new Read(end, database), stream.tail());
+            case WalEnd.NoEntry _ -> new NoEntry();
+            case WalEnd.Damaged(var why) ->
+                new Finished(new Damaged(
+                        host + ": the log in " + directory + " is damaged: " + why
+                                + ". Recover from another host, or try to start etcd on a copy of the data.",
+                        database));
+        };
+    }
+
+    private static Finished notRead(String why) {
+        LOG.info("a write-ahead log was not read: {}", why);
+        return new Finished(new NotRead(why));
+    }
+}

@@ -1,0 +1,172 @@
+package dev.quorate.host.wal;
+
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.LogEnd;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.database.ByteSource;
+import dev.quorate.core.database.EtcdDatabase;
+import dev.quorate.host.script.ScriptLineReader;
+import dev.quorate.host.script.ScriptRequests;
+import dev.quorate.host.ssh.StreamDrainer;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+
+/// Reads the output of log-end.sh as it arrives: the database pages that this class requests, one line per log file,
+/// an empty line, and the files as one gzip stream. The log's content is not kept.
+public final class WalStreamReader implements StreamDrainer.PrefixReader {
+    private static final int BUFFER = 64 * 1024;
+
+    private boolean begun;
+    private final List<WalFile> files = new ArrayList<>();
+    private final ScriptRequests questions = new ScriptRequests();
+    private Optional<WalEnd.Result> reading = Optional.empty();
+    private Optional<DatabaseEnd> database = Optional.empty();
+
+    private Optional<WalTail> tail = Optional.empty();
+
+    private final CommittedEntryFinder entries;
+    private final V2RequestFinder v2 = new V2RequestFinder();
+    private final WalContinuityCheck unbroken = new WalContinuityCheck();
+    private final WalMemberCollector members = new WalMemberCollector();
+    private long zeros;
+
+    public WalStreamReader() {
+        this(CommittedEntryFinder.forWrites());
+    }
+
+    WalStreamReader(CommittedEntryFinder entries) {
+        this.entries = entries;
+    }
+
+    /// Compares the entry that was searched for with this one.
+    Shared compareEntry(LogEntry entry) {
+        return entries.findLast(0)
+                .map(found -> found.equals(entry) ? Shared.YES : Shared.NO)
+                .orElse(Shared.UNKNOWN);
+    }
+
+    /// Returns the tail only if the end of the log was found.
+    Optional<WalTail> tail() {
+        var isLearner = database()
+                .filter(stored -> stored.learners().contains(members.ownId()))
+                .isPresent();
+        return logEnd().flatMap(_ -> tail).map(found -> isLearner ? found.withPromotion(members.ownId()) : found);
+    }
+
+    private Optional<LogEnd> logEnd() {
+        return reading.flatMap(read -> read instanceof WalEnd.Found(var end) ? Optional.of(end) : Optional.empty());
+    }
+
+    /// Whether the member list depends on files of the log that were not sent.
+    boolean needsEarlierFiles() {
+        return logEnd().flatMap(end ->
+                        database.filter(stored -> members.toMembership(stored).needsEarlierEntries(end.commit())))
+                .isPresent();
+    }
+
+    boolean replaysV2() {
+        return v2.wouldBeReplayed();
+    }
+
+    /// Returns the script's input.
+    ScriptRequests requests() {
+        return questions;
+    }
+
+    /// Whether the script ran at all.
+    boolean hasStarted() {
+        return begun;
+    }
+
+    /// Returns empty if the log did not arrive, or only in part.
+    Optional<WalEnd.Result> result() {
+        return reading;
+    }
+
+    /// Returns empty if the database is missing or unreadable.
+    Optional<DatabaseEnd> database() {
+        return database.map(stored -> logEnd().map(end -> stored.logged(entries.findLast(stored.index()))
+                        .reproducible(isReproducible(stored))
+                        .withMembers(members.toMembership(stored).membersAtCommit(end.commit())))
+                .orElse(stored));
+    }
+
+    /// Entries that committing the log will write again count as replaced already.
+    private boolean isReproducible(DatabaseEnd stored) {
+        return members.hasSnapshot()
+                || (unbroken.isCompleteUpTo(stored.index())
+                        && tail.filter(end -> end.rewritten().isEmpty()).isPresent());
+    }
+
+    @Override
+    public void readFrom(InputStream stream) throws IOException {
+        try {
+            read(new ScriptLineReader(stream));
+        } finally {
+            questions.end();
+        }
+    }
+
+    private void read(ScriptLineReader lines) throws IOException {
+        for (var line = lines.readLine(); line != null && !(begun && line.isEmpty()); line = lines.readLine()) {
+            if (line.matches("database \\d{1,18}")) {
+                database = readDatabaseEnd(
+                        new RemoteFile(Long.parseLong(line.substring("database ".length())), questions, lines));
+                questions.end();
+            }
+            parseLine(line);
+        }
+        if (!files.isEmpty()) {
+            reading = readCompressedWal(lines.remainingStream());
+        }
+    }
+
+    private void parseLine(String line) {
+        begun |= line.endsWith("begun");
+        members.acceptLine(line);
+        if (line.startsWith("file ")) {
+            WalFile.parse(line.substring("file ".length())).ifPresent(files::add);
+        } else if (line.matches("zeros \\d{1,18}")) {
+            zeros = Long.parseLong(line.substring("zeros ".length()));
+        }
+    }
+
+    /// If a page of the database is unreadable, the log on the same disk may still be readable.
+    private static Optional<DatabaseEnd> readDatabaseEnd(ByteSource file) {
+        try {
+            return EtcdDatabase.readEnd(file) instanceof EtcdDatabase.Found(var end)
+                    ? Optional.of(end)
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /// Returns a result only for a complete stream, because a truncated one would look like a torn log.
+    private Optional<WalEnd.Result> readCompressedWal(InputStream packed) throws IOException {
+        try {
+            // Not closed, because that would close the channel's stream before the rest of it is read.
+            var sent = new BufferedInputStream(new GZIPInputStream(packed, BUFFER), BUFFER);
+            var log = new ZeroPaddedStream(sent, zeros);
+            var found = WalEnd.read(log, files, end -> tail = Optional.of(end), record -> {
+                entries.accept(record);
+                v2.accept(record);
+                unbroken.accept(record);
+                members.accept(record);
+            });
+            var more = log.transferTo(OutputStream.nullOutputStream());
+            return found instanceof WalEnd.Found && more > 0 ? Optional.empty() : Optional.of(found);
+        } catch (EOFException | ZipException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package dev.quorate.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.EtcdProcess;
+import dev.quorate.core.cluster.HostTimes;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.PeerConnection;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.host.reading.HostDiagnosticsParser;
+import dev.quorate.host.reading.ScriptOutput;
+import dev.quorate.host.script.HostScript;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs functions of examine.sh, and reads what hosts have answered to it.
+final class DiagnosticsScriptTest {
+    @TempDir
+    private Path temporary;
+
+    @Test
+    void the_script_tells_the_disk_where_a_directory_would_be() throws Exception {
+        var out = run("known=none; disk " + temporary.resolve("not/yet"));
+        assertThat(new HostDiagnosticsParser(ScriptOutput.parse(out), new Redactor())
+                        .parse(Map.of())
+                        .disks())
+                .extracting(HostExam.FileSystem::bytes, HostExam.FileSystem::readOnly)
+                .containsExactly(tuple(Files.getFileStore(temporary).getTotalSpace(), false));
+    }
+
+    @Test
+    void a_frame_of_the_database_in_another_goroutine_proves_nothing() throws Exception {
+        var log = Files.writeString(temporary.resolve("log"), """
+            fatal error: concurrent map writes
+            goroutine 7 [running]:
+            main.main()
+            goroutine 8 [sleep]:
+            go.etcd.io/bbolt.(*Tx).Commit(0xc0)
+            """);
+        assertThat(run("digest 0 10 < " + log).lines()).containsExactly("fatal error: concurrent map writes");
+    }
+
+    @Test
+    void stack_frames_do_not_push_out_the_reason_of_a_crash() throws Exception {
+        var log = Files.writeString(temporary.resolve("log"), """
+            T stderr F unexpected fault address 0x7f5c
+            T stderr F
+            T stderr F go.etcd.io/bbolt.(*DB).page(0xc0, 0x2)
+            """ + """
+                T stderr F goroutine 1 [running]:
+                T stderr F go.etcd.io/bbolt.(*Tx).check(0xc0, {0x1, 0x2})
+                T stderr F \tgo.etcd.io/bbolt@v1.4.3/tx.go:12 +0x1d
+                T stderr F rax    0x0
+                """.repeat(200));
+        assertThat(run("digest 3 10 < " + log).lines())
+                .containsExactly(
+                        "T stderr F unexpected fault address 0x7f5c",
+                        "T stderr F go.etcd.io/bbolt.(*DB).page(0xc0, 0x2)");
+    }
+
+    @Test
+    void the_fatal_line_outlasts_a_talkative_start_until_etcd_is_ready() throws Exception {
+        var crash = "panic: no\nStarting etcd...\n" + "waiting\n".repeat(9);
+        var log = Files.writeString(temporary.resolve("log"), crash);
+        assertThat(run("digest 0 1 < " + log).lines()).containsExactly("panic: no", "Starting etcd...", "waiting");
+
+        Files.writeString(log, crash + "ready to serve client requests\nserving\n");
+        assertThat(run("digest 0 1 < " + log).lines()).containsExactly("serving");
+    }
+
+    @Test
+    void a_log_is_left_behind_only_in_the_directory_from_which_etcd_last_served() throws Exception {
+        var former = temporary.resolve("former");
+        var present = Files.createDirectory(temporary.resolve("present"));
+        var wal = Files.createDirectories(former.resolve("member/wal"));
+        var ready = "ready to serve client requests\n";
+        var failed = "{\"msg\":\"starting an etcd server\",\"data-dir\":\"" + present + "\"}\n";
+        var served = ready + "etcdserver: data dir = " + former + "/\n";
+        assertThat(leftBehind(present, failed + served)).isEmpty();
+
+        Files.createFile(wal.resolve("0-0.wal"));
+        assertThat(leftBehind(present, failed + served)).containsExactly(wal.toString());
+        assertThat(leftBehind(present, failed + ready + failed + served)).isEmpty();
+        assertThat(leftBehind(former, served)).isEmpty();
+    }
+
+    private List<String> leftBehind(Path directory, String newestFirst) throws IOException {
+        var log = Files.writeString(temporary.resolve("log"), newestFirst);
+        var out = run("left_behind " + directory + " < " + log);
+        return new HostDiagnosticsParser(ScriptOutput.parse(out), new Redactor())
+                .parse(Map.of()).files().stream().map(HostExam.SizedFile::path).toList();
+    }
+
+    @Test
+    void the_directories_behind_a_link_are_tested_too() throws Exception {
+        var link = Files.createSymbolicLink(temporary.resolve("key"), temporary.resolve("private/key"));
+
+        assertThat(run("with_directories READ:" + link).lines())
+                .contains("READ:" + link, "ENTER:" + temporary, "ENTER:" + temporary.resolve("private"));
+    }
+
+    @Test
+    void what_the_user_may_open_is_read() {
+        var lookups = exam("user", "yes", "access", "READ DENIED 9 /a/key\nENTER DENIED 9 /a\nREAD MISSING 0 /a/ca")
+                .lookups();
+
+        assertThat(lookups.deniedPaths()).containsExactly("/a", "/a/key");
+        assertThat(lookups.missingPaths()).containsExactly("/a/ca");
+        assertThat(lookups.hasUser()).contains(true);
+    }
+
+    @Test
+    void connections_and_the_times_of_files_are_read() {
+        var exam = exam(
+                "clock",
+                "1000",
+                "age",
+                "  100",
+                "ready",
+                "950",
+                "setup",
+                "960 12 /etc/default/etcd",
+                "connections",
+                """
+                ESTAB 0      289071 [::ffff:10.0.1.1]:2380  [::ffff:10.0.1.3]:59232
+                \t bbr rto:6528 backoff:5 mss:1448 pmtu:1500 lastack:9592 unacked:45 retrans:1/7 notsent:224559
+                ESTAB 0      0               10.0.1.1:38474          10.0.1.2:2380\s
+                \t bbr rto:204 mss:1448 pmtu:1500 lastack:344
+                """);
+
+        assertThat(exam.connections())
+                .containsExactly(
+                        new PeerConnection("10.0.1.3", 1500, 45, 64_512, 5, Duration.ofMillis(9592)),
+                        new PeerConnection("10.0.1.2", 1500, 0, 0, 0, Duration.ofMillis(344)));
+        assertThat(exam.timeline())
+                .isEqualTo(new HostTimes(
+                        Optional.of(Instant.ofEpochSecond(900)),
+                        Optional.of(Instant.ofEpochSecond(950)),
+                        Map.of("/etc/default/etcd", new HostTimes.File(Instant.ofEpochSecond(960), 12))));
+    }
+
+    @Test
+    void logs_are_merged_by_time_and_lose_their_secrets() {
+        var log = exam(
+                        "journal",
+                        "100.000001 node2 systemd[1]: Starting etcd...\n"
+                                + "103.500000 node2 etcd[7]: password=hunter2hunter2",
+                        "container",
+                        "1970-01-01T00:01:41.25Z stderr F panic: no\nnot a line of a log",
+                        "kernel",
+                        "102.000000 node2 kernel: Out of memory: Killed process 7 (etcd)")
+                .log();
+        assertThat(log)
+                .extracting(line -> line.at().toEpochMilli(), LogLine::source)
+                .containsExactly(
+                        tuple(100_000L, Source.SYSTEMD),
+                        tuple(101_250L, Source.ETCD),
+                        tuple(102_000L, Source.KERNEL),
+                        tuple(103_500L, Source.ETCD));
+        assertThat(log.getLast().text()).startsWith("password=").doesNotContain("hunter2");
+    }
+
+    @Test
+    void a_process_has_its_state_and_its_limits() {
+        var exam = exam(
+                "memory", "MemTotal:  4000 kB\nMemFree: 1 kB\nMemAvailable:   100 kB",
+                "limits", "MemoryMax=infinity\nLimitDATA=125829120",
+                "listeners", "LISTEN 0 4096 [::]:2380 *:* users:((\"etcd\",pid=7,fd=3))",
+                "process", """
+                State:\tT (stopped)
+                Pid:\t7
+                VmRSS:\t  20 kB
+                Max open files  1024  4096  files
+                open 9
+                started 60\
+                """,
+                "group", "populated 1\nfrozen 0\nnr_periods 100\nnr_throttled 40\n50000 100000");
+        assertThat(exam.memory().orElseThrow().limits()).isEqualTo(Map.of("LimitDATA", 125_829_120L));
+        assertThat(exam.listeners()).containsExactly(new HostExam.Listener(2380, 7, "etcd"));
+        assertThat(exam.process())
+                .contains(new EtcdProcess(
+                        7,
+                        EtcdProcess.State.STOPPED,
+                        Instant.ofEpochSecond(60),
+                        20_480,
+                        9,
+                        1024,
+                        Optional.of(new HostExam.Throttling(0.5, 100, 40))));
+    }
+
+    @Test
+    void what_was_not_read_is_missing_and_not_zero() {
+        assertThat(exam("disk", "4096 10", "memory", "", "process", "Pid: x")).isEqualTo(new HostExam(List.of()));
+    }
+
+    /// Runs a command after the script's functions.
+    private static String run(String command) throws IOException {
+        var script = HostScript.EXAMINE.text();
+        var functions = script.substring(script.indexOf("say() {"), script.indexOf("now=$(date"));
+        var shell = new ProcessBuilder("sh", "-c", functions + command).start();
+        return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private static HostExam exam(String... pairs) {
+        return new HostDiagnosticsParser(ScriptOutput.parse(String.join("\0", pairs) + "\0"), new Redactor())
+                .parse(Map.of());
+    }
+}
