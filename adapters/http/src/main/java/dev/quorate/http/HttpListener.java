@@ -46,26 +46,27 @@ public final class HttpListener implements AutoCloseable {
         static final Limits STANDARD = new Limits(128, Duration.ofSeconds(15));
     }
 
-    private final Server server = new Server(threads());
+    private final Server server = new Server(newThreadPool());
     private final ServerConnector connector;
 
     /// Listens at once. On loopback it answers only to `names`; elsewhere scrapers use names that we cannot know.
     ///
     /// - `names`, `routes`: asked at each request, so they may change
-    public static HttpListener open(InetSocketAddress at, Supplier<OwnNames> names, Supplier<Routes> routes)
+    public static HttpListener open(InetSocketAddress at, Supplier<AllowedHostNames> names, Supplier<Routes> routes)
             throws IOException {
         return open(at, names, routes, Limits.STANDARD);
     }
 
-    static HttpListener open(InetSocketAddress at, Supplier<OwnNames> names, Supplier<Routes> routes, Limits limits)
+    static HttpListener open(
+            InetSocketAddress at, Supplier<AllowedHostNames> names, Supplier<Routes> routes, Limits limits)
             throws IOException {
         var isLocal = at.getAddress().isLoopbackAddress();
         var listener = new HttpListener(
                 at,
                 limits,
-                call -> isLocal && !names.get().include(call.host())
-                        ? OwnNames.refusal()
-                        : routes.get().answer(call));
+                call -> isLocal && !names.get().allows(call.host())
+                        ? AllowedHostNames.refusal()
+                        : routes.get().dispatch(call));
         try {
             listener.server.start();
             return listener;
@@ -75,8 +76,8 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    private HttpListener(InetSocketAddress at, Limits limits, Routes.Answer answer) {
-        connector = connector(server, limits.time());
+    private HttpListener(InetSocketAddress at, Limits limits, Routes.Handler answer) {
+        connector = newConnector(server, limits.time());
         connector.setHost(at.getAddress().getHostAddress());
         connector.setPort(at.getPort());
         server.addConnector(connector);
@@ -84,12 +85,12 @@ public final class HttpListener implements AutoCloseable {
         server.setHandler(new Handler.Abstract() {
             @Override
             public boolean handle(Request request, Response response, Callback done) {
-                return send(reply(answer, new Call(request)), response, done);
+                return send(answerSafely(answer, new HttpCall(request)), response, done);
             }
         });
         // Jetty's own error page would repeat the request.
-        server.setErrorHandler((_, response, done) ->
-                send(Reply.text(response.getStatus(), HttpStatus.getMessage(response.getStatus())), response, done));
+        server.setErrorHandler((_, response, done) -> send(
+                HttpReply.text(response.getStatus(), HttpStatus.getMessage(response.getStatus())), response, done));
     }
 
     public int port() {
@@ -105,19 +106,19 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    private static Reply reply(Routes.Answer answer, Call call) {
+    private static HttpReply answerSafely(Routes.Handler answer, HttpCall call) {
         try {
-            return answer.to(call);
+            return answer.handle(call);
         } catch (IOException e) {
             LOG.debug("a request broke off", e);
-            return Reply.text(400, "The request did not arrive whole.");
+            return HttpReply.text(400, "The request did not arrive whole.");
         } catch (RuntimeException e) {
             LOG.error("an HTTP request failed", e);
-            return Reply.text(500, "I failed to answer. My log says why.");
+            return HttpReply.text(500, "I failed to answer. My log says why.");
         }
     }
 
-    private static boolean send(Reply reply, Response response, Callback done) {
+    private static boolean send(HttpReply reply, Response response, Callback done) {
         response.setStatus(reply.status());
         ON_EVERY_REPLY.forEach(response.getHeaders()::put);
         reply.headers().forEach(response.getHeaders()::put);
@@ -125,7 +126,7 @@ public final class HttpListener implements AutoCloseable {
         return true;
     }
 
-    private static QueuedThreadPool threads() {
+    private static QueuedThreadPool newThreadPool() {
         var threads = new QueuedThreadPool(16, 2);
         threads.setName("http");
         threads.setDaemon(true);
@@ -133,7 +134,7 @@ public final class HttpListener implements AutoCloseable {
         return threads;
     }
 
-    private static ServerConnector connector(Server server, Duration time) {
+    private static ServerConnector newConnector(Server server, Duration time) {
         var config = new HttpConfiguration();
         config.setSendServerVersion(false);
         config.setRequestHeaderSize(HEADER_BYTES);

@@ -11,12 +11,12 @@ public final class Routes {
     public static final Routes NONE = new Routes(List.of());
 
     /// Runs on a virtual thread of its own, so it may block.
-    public interface Answer {
-        Reply to(Call call) throws IOException;
+    public interface Handler {
+        HttpReply handle(HttpCall call) throws IOException;
     }
 
-    private record Route(String method, String path, Answer answer) {
-        boolean covers(Call call) {
+    private record Route(String method, String path, Handler answer) {
+        boolean matchesPath(HttpCall call) {
             var asked = call.path();
             return path.equals(asked)
                     || (!call.lastSegment().isEmpty()
@@ -31,11 +31,11 @@ public final class Routes {
     }
 
     /// Answers HEAD too.
-    public Routes get(String path, Answer answer) {
+    public Routes get(String path, Handler answer) {
         return and(new Routes(List.of(new Route("GET", path, answer), new Route("HEAD", path, answer))));
     }
 
-    public Routes post(String path, Answer answer) {
+    public Routes post(String path, Handler answer) {
         return and(new Routes(List.of(new Route("POST", path, answer))));
     }
 
@@ -43,16 +43,17 @@ public final class Routes {
         return new Routes(Stream.concat(routes.stream(), later.routes.stream()).toList());
     }
 
-    Reply answer(Call call) throws IOException {
-        var covering = routes.stream().filter(route -> route.covers(call)).toList();
+    HttpReply dispatch(HttpCall call) throws IOException {
+        var covering = routes.stream().filter(route -> route.matchesPath(call)).toList();
         for (var route : covering) {
             if (route.method().equals(call.method())) {
-                return route.answer().to(call);
+                return route.answer().handle(call);
             }
         }
         var allowed = covering.stream().map(Route::method).distinct().collect(Collectors.joining(", "));
         return covering.isEmpty()
-                ? Reply.text(404, "There is nothing at this address.")
-                : Reply.text(405, "This address takes only " + allowed + ".").with("Allow", allowed);
+                ? HttpReply.text(404, "There is nothing at this address.")
+                : HttpReply.text(405, "This address takes only " + allowed + ".")
+                        .withHeader("Allow", allowed);
     }
 }

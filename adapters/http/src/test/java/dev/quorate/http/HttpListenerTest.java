@@ -20,16 +20,16 @@ final class HttpListenerTest {
     private static final Routes ROUTES = Routes.NONE
             .get(
                     "/things/*",
-                    call -> Reply.text(
+                    call -> HttpReply.text(
                             200, call.lastSegment() + " " + call.query("q").orElse("-")))
             .get("/broken", _ -> {
                 throw new IllegalStateException("an inner detail");
             })
             .post(
                     "/small",
-                    call -> call.body(8)
-                            .map(body -> Reply.text(200, new String(body, UTF_8)))
-                            .orElse(Reply.text(413, "no")));
+                    call -> call.readBody(8)
+                            .map(body -> HttpReply.text(200, new String(body, UTF_8)))
+                            .orElse(HttpReply.text(413, "no")));
 
     private HttpListener listener =
             open(0, new HttpListener.Limits(HttpListener.Limits.STANDARD.connections(), Await.DEADLINE));
@@ -116,7 +116,7 @@ final class HttpListenerTest {
         try {
             return HttpListener.open(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                    () -> new OwnNames(List.of("quorate.example")),
+                    () -> new AllowedHostNames(List.of("quorate.example")),
                     () -> ROUTES,
                     limits);
         } catch (IOException e) {

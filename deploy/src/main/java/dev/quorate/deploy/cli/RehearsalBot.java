@@ -17,8 +17,8 @@ import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.RehearsalCluster;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.deploy.record.PageRunTexts;
+import dev.quorate.http.AllowedHostNames;
 import dev.quorate.http.HttpListener;
-import dev.quorate.http.OwnNames;
 import dev.quorate.http.Routes;
 import dev.quorate.http.page.Sessions;
 import dev.quorate.http.page.Site;
@@ -114,7 +114,7 @@ final class RehearsalBot implements AutoCloseable {
         try {
             return Optional.of(HttpListener.open(
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
-                    () -> new OwnNames(List.of()),
+                    () -> new AllowedHostNames(List.of()),
                     routes::get));
         } catch (IOException e) {
             LOG.warn("the rehearsal has no web page, because it cannot listen on loopback: {}", e.getMessage());

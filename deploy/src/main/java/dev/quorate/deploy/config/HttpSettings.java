@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.http.OwnNames;
+import dev.quorate.http.AllowedHostNames;
 import dev.quorate.http.page.ProxyLogin;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -22,8 +22,8 @@ public record HttpSettings(InetSocketAddress listen, Optional<URI> url, Optional
                 .map(WebPageAddress::new);
     }
 
-    public OwnNames ownHostNames() {
-        return new OwnNames(url.map(URI::getHost).stream().toList());
+    public AllowedHostNames ownHostNames() {
+        return new AllowedHostNames(url.map(URI::getHost).stream().toList());
     }
 
     /// `127.0.0.1:9390`, `[::1]:9390`.

@@ -3,8 +3,8 @@ package dev.quorate.deploy.serve;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.http.AllowedHostNames;
 import dev.quorate.http.HttpListener;
-import dev.quorate.http.OwnNames;
 import dev.quorate.http.Routes;
 import dev.quorate.http.monitoring.Monitoring;
 import dev.quorate.http.monitoring.Pulse;
@@ -21,7 +21,7 @@ public final class WebServer implements AutoCloseable {
     private final AtomicReference<Routes> leading = new AtomicReference<>(Routes.NONE);
     private Optional<Sessions> sessions = Optional.empty();
     private volatile Routes always = Routes.NONE;
-    private volatile OwnNames names = new OwnNames(List.of());
+    private volatile AllowedHostNames names = new AllowedHostNames(List.of());
 
     private Optional<HttpSettings> settings = Optional.empty();
     private Optional<HttpListener> listener = Optional.empty();

@@ -34,8 +34,8 @@ import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.deploy.forgery.HeldCluster;
 import dev.quorate.deploy.record.PageRunTexts;
+import dev.quorate.http.AllowedHostNames;
 import dev.quorate.http.HttpListener;
-import dev.quorate.http.OwnNames;
 import dev.quorate.http.Routes;
 import dev.quorate.http.page.ProxyLogin;
 import dev.quorate.http.page.Sessions;
@@ -100,7 +100,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
         try {
             listener = HttpListener.open(
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
-                    () -> new OwnNames(List.of("scraped.example")),
+                    () -> new AllowedHostNames(List.of("scraped.example")),
                     () -> routes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

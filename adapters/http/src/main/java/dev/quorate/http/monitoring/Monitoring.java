@@ -1,8 +1,8 @@
 package dev.quorate.http.monitoring;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.http.Call;
-import dev.quorate.http.Reply;
+import dev.quorate.http.HttpCall;
+import dev.quorate.http.HttpReply;
 import dev.quorate.http.Routes;
 import java.io.IOException;
 import java.util.Optional;
@@ -34,12 +34,12 @@ public final class Monitoring {
     }
 
     /// Anybody may ask, so the answer names no cluster, host or person.
-    private static Reply probe(Optional<String> trouble) {
-        return trouble.map(why -> Reply.text(503, why)).orElse(Reply.text(200, "ok"));
+    private static HttpReply probe(Optional<String> trouble) {
+        return trouble.map(why -> HttpReply.text(503, why)).orElse(HttpReply.text(200, "ok"));
     }
 
     /// The metrics name every cluster and its findings, which the page shows only to the people of its rooms.
-    private Reply metrics(Call call, Admission admission) throws IOException {
+    private HttpReply metrics(HttpCall call, Admission admission) throws IOException {
         if (admission.metrics().isPresent()) {
             return admission.metrics().get().isShownBy(call)
                     ? scrape.reply()
@@ -49,7 +49,7 @@ public final class Monitoring {
                 .anyMatch(name -> call.header(name).isPresent());
         return admission.isPrivate() && !isForwarded
                 ? scrape.reply()
-                : Reply.text(
+                : HttpReply.text(
                         403,
                         "Other machines can reach this listener, so metrics need a token. Set"
                                 + " `http.metrics-token-file`.");

@@ -1,7 +1,7 @@
 package dev.quorate.http.monitoring;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.http.Reply;
+import dev.quorate.http.HttpReply;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,7 +15,7 @@ final class Scrape {
     /// Scrapes within this time share one answer, which bounds what any number of them can cost.
     private static final Duration SHARED = Duration.ofSeconds(1);
 
-    private record Made(Duration at, Reply reply) {}
+    private record Made(Duration at, HttpReply reply) {}
 
     private final Pulse pulse;
     private final Webhook webhook;
@@ -33,12 +33,12 @@ final class Scrape {
         started = clock.now();
     }
 
-    synchronized Reply reply() throws IOException {
+    synchronized HttpReply reply() throws IOException {
         if (last.isEmpty() || clock.elapsed().minus(last.get().at()).compareTo(SHARED) >= 0) {
             var text = new ByteArrayOutputStream();
             PrometheusTextFormatWriter.create().write(text, collect().snapshots());
             last = Optional.of(new Made(
-                    clock.elapsed(), Reply.of(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toByteArray())));
+                    clock.elapsed(), HttpReply.of(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toByteArray())));
         }
         return last.get().reply();
     }

@@ -1,7 +1,7 @@
 package dev.quorate.http.monitoring;
 
-import dev.quorate.http.Call;
-import dev.quorate.http.Reply;
+import dev.quorate.http.HttpCall;
+import dev.quorate.http.HttpReply;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
@@ -29,7 +29,7 @@ public final class Token {
     }
 
     /// The time of the comparison depends only on the length of what the caller sent.
-    boolean isShownBy(Call call) {
+    boolean isShownBy(HttpCall call) {
         return call.header("Authorization")
                 .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
                 .map(header -> header.substring(SCHEME.length()).strip().getBytes(StandardCharsets.UTF_8))
@@ -37,8 +37,8 @@ public final class Token {
                 .isPresent();
     }
 
-    static Reply missing(String key) {
-        return Reply.text(401, "Send the token from `" + key + "` as `Authorization: Bearer TOKEN`.")
-                .with("WWW-Authenticate", "Bearer");
+    static HttpReply missing(String key) {
+        return HttpReply.text(401, "Send the token from `" + key + "` as `Authorization: Bearer TOKEN`.")
+                .withHeader("WWW-Authenticate", "Bearer");
     }
 }

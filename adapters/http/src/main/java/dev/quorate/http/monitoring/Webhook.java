@@ -7,8 +7,8 @@ import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.watch.alert.IncomingAlert;
-import dev.quorate.http.Call;
-import dev.quorate.http.Reply;
+import dev.quorate.http.HttpCall;
+import dev.quorate.http.HttpReply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -69,7 +69,7 @@ final class Webhook {
     }
 
     /// The token comes first, so that a stranger uses up none of the limits and learns no cluster's name.
-    Reply answer(Call call, Optional<Token> token, Optional<String> cluster) throws IOException {
+    HttpReply answer(HttpCall call, Optional<Token> token, Optional<String> cluster) throws IOException {
         if (token.isEmpty()) {
             return reply(Outcome.NOT_FOUND, "The webhook is off. `http.alerts-token-file` switches it on.");
         }
@@ -82,7 +82,7 @@ final class Webhook {
             return reply(Outcome.UNAVAILABLE, "I do not lead now. Send it again, or to the bot that is ready.");
         }
         if (!rate.tryTake(clock.monotonic().now()) || !getsTurn()) {
-            return reply(Outcome.LIMITED, "Too many deliveries. Send it again.").with("Retry-After", "1");
+            return reply(Outcome.LIMITED, "Too many deliveries. Send it again.").withHeader("Retry-After", "1");
         }
         try {
             return read(call, leader.get(), cluster);
@@ -91,8 +91,8 @@ final class Webhook {
         }
     }
 
-    private Reply read(Call call, Leader leader, Optional<String> word) throws IOException {
-        var body = call.body(MOST_BYTES);
+    private HttpReply read(HttpCall call, Leader leader, Optional<String> word) throws IOException {
+        var body = call.readBody(MOST_BYTES);
         if (body.isEmpty()) {
             return tooLarge();
         }
@@ -109,7 +109,7 @@ final class Webhook {
         };
     }
 
-    private Reply take(Leader leader, Optional<ClusterName> cluster, List<IncomingAlert> alerts) {
+    private HttpReply take(Leader leader, Optional<ClusterName> cluster, List<IncomingAlert> alerts) {
         try {
             var receipt = leader.alerts()
                     .receive(
@@ -136,15 +136,15 @@ final class Webhook {
         }
     }
 
-    private Reply tooLarge() {
+    private HttpReply tooLarge() {
         return reply(
                 Outcome.TOO_LARGE,
                 "I take at most 1 MiB and " + MOST_ALERTS + " alerts at once. Set `max_alerts: 200` in Alertmanager.");
     }
 
-    private Reply reply(Outcome outcome, String words) {
+    private HttpReply reply(Outcome outcome, String words) {
         count(outcome);
-        return Reply.text(outcome.status, words);
+        return HttpReply.text(outcome.status, words);
     }
 
     private void count(Outcome outcome) {

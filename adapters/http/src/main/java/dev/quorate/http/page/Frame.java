@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.http.Call;
+import dev.quorate.http.HttpCall;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -23,7 +23,7 @@ record Frame(String title, String person, boolean hasSession, String at, String 
     }
 
     /// A refresh moves the keyboard's focus and interrupts a screen reader, so it can always be paused.
-    Frame live(Duration every, Link self, Call call) {
+    Frame live(Duration every, Link self, HttpCall call) {
         return call.query(PAUSED).isPresent()
                 ? new Frame(title, person, hasSession, at, "", "", self.toString())
                 : new Frame(

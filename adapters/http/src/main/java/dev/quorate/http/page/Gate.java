@@ -3,8 +3,8 @@ package dev.quorate.http.page;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
-import dev.quorate.http.Call;
-import dev.quorate.http.Reply;
+import dev.quorate.http.HttpCall;
+import dev.quorate.http.HttpReply;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
@@ -50,7 +50,7 @@ final class Gate implements SignInLinks {
     }
 
     /// A login by the proxy takes precedence over any session cookie that the browser still has.
-    Optional<Viewer> viewer(Call call) {
+    Optional<Viewer> viewer(HttpCall call) {
         var login = proxyLogin(call);
         if (login.isPresent()) {
             var proxy = settings.proxy().orElseThrow();
@@ -65,7 +65,7 @@ final class Gate implements SignInLinks {
                         true));
     }
 
-    Optional<String> proxyLogin(Call call) {
+    Optional<String> proxyLogin(HttpCall call) {
         return settings.proxy().flatMap(proxy -> proxy.login(call));
     }
 
@@ -75,7 +75,7 @@ final class Gate implements SignInLinks {
     }
 
     /// Empty if the link is unknown, used or too old.
-    Optional<Reply> signIn(Call call, String ticket) {
+    Optional<HttpReply> signIn(HttpCall call, String ticket) {
         var person = holderOf(ticket);
         return sessions.redeem(ticket, session(call)).map(secret -> {
             LOG.info(
@@ -85,28 +85,28 @@ final class Gate implements SignInLinks {
             var wish = call.cookies(wishCookie).stream()
                     .filter(OWN_PAGE.asMatchPredicate())
                     .findFirst();
-            return withCookie(Reply.seeOther(wish.orElse("/")), sessionCookie, secret, Sessions.LONGEST);
+            return withCookie(HttpReply.seeOther(wish.orElse("/")), sessionCookie, secret, Sessions.LONGEST);
         });
     }
 
-    Reply signOut(Call call) {
+    HttpReply signOut(HttpCall call) {
         session(call).ifPresent(sessions::end);
-        return withCookie(Reply.seeOther("/"), sessionCookie, "", Duration.ZERO);
+        return withCookie(HttpReply.seeOther("/"), sessionCookie, "", Duration.ZERO);
     }
 
     /// Lets the next sign-in lead to the page that was asked for, such as a card's run.
-    Reply remembering(Call call, Reply refusal) {
+    HttpReply remembering(HttpCall call, HttpReply refusal) {
         return OWN_PAGE.matcher(call.path()).matches()
                 ? withCookie(refusal, wishCookie, call.path(), SignInLinks.VALID)
                 : refusal;
     }
 
     /// Another site must not sign a visitor in as somebody else, or out.
-    static boolean isFromOwnPage(Call call) {
+    static boolean isFromOwnPage(HttpCall call) {
         return call.header("Sec-Fetch-Site").map("same-origin"::equals).orElse(true);
     }
 
-    private Optional<String> session(Call call) {
+    private Optional<String> session(HttpCall call) {
         return call.cookies(sessionCookie).stream().findFirst();
     }
 
@@ -120,8 +120,8 @@ final class Gate implements SignInLinks {
     }
 
     /// `Lax`, because people follow links from their chat.
-    private Reply withCookie(Reply reply, String name, String value, Duration life) {
-        return reply.with(
+    private HttpReply withCookie(HttpReply reply, String name, String value, Duration life) {
+        return reply.withHeader(
                 "Set-Cookie",
                 name + "=" + value + "; Path=/; Max-Age=" + life.toSeconds() + "; HttpOnly; SameSite=Lax"
                         + (isSecure ? "; Secure" : ""));

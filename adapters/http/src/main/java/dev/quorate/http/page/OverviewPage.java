@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchStatus;
-import dev.quorate.http.Call;
+import dev.quorate.http.HttpCall;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ record OverviewPage(
         }
     }
 
-    static OverviewPage of(WatchStatus watchStatus, Viewer viewer, Call call, Instant now) {
+    static OverviewPage of(WatchStatus watchStatus, Viewer viewer, HttpCall call, Instant now) {
         var all = watchStatus.clusters().stream()
                 .filter(view -> viewer.sees(view.inventory().name()))
                 .map(Rated::of)

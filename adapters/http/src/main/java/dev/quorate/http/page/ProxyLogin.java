@@ -2,7 +2,7 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.port.People;
-import dev.quorate.http.Call;
+import dev.quorate.http.HttpCall;
 import java.net.InetAddress;
 import java.util.Collections;
 import java.util.Map;
@@ -25,7 +25,7 @@ public record ProxyLogin(
     }
 
     /// Whom the proxy has signed in, in its own words.
-    Optional<String> login(Call call) {
+    Optional<String> login(HttpCall call) {
         return from.contains(call.peer()) ? call.header(header).filter(name -> !name.isBlank()) : Optional.empty();
     }
 

@@ -4,7 +4,7 @@ import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
-import dev.quorate.http.Call;
+import dev.quorate.http.HttpCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ record RecordPage(
 
     /// What was asked for. Page and export share it, so they cannot differ in what they show.
     private record Wish(Viewer viewer, Search search, String cluster, String state) {
-        static Wish of(Viewer viewer, Call call) {
+        static Wish of(Viewer viewer, HttpCall call) {
             return new Wish(
                     viewer,
                     Search.of(call),
@@ -66,7 +66,7 @@ record RecordPage(
     }
 
     /// `oldest=N` limits the page to the N oldest runs. Unlike a page's number, that stays the same as runs are added.
-    static RecordPage of(RunIndex index, Viewer viewer, Call call) {
+    static RecordPage of(RunIndex index, Viewer viewer, HttpCall call) {
         var wish = Wish.of(viewer, call);
         var ids = wish.ids(index);
         var skipped = Math.max(0, ids.size() - Search.number(call, "oldest").orElse(ids.size()));
@@ -93,7 +93,7 @@ record RecordPage(
     }
 
     /// Every run of the search. Empty if the time was too short for that; the next try begins where this one ended.
-    static Optional<String> csv(RunIndex index, Viewer viewer, Call call) {
+    static Optional<String> csv(RunIndex index, Viewer viewer, HttpCall call) {
         var wish = Wish.of(viewer, call);
         var found = index.find(wish.ids(index), wish::fits, Integer.MAX_VALUE, TIME_TO_READ);
         var rows = found.runs().stream()

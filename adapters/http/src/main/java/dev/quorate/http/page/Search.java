@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.http.Call;
+import dev.quorate.http.HttpCall;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,12 +11,12 @@ record Search(String text) {
     private static final int LONGEST = 200;
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
-    static Search of(Call call) {
+    static Search of(HttpCall call) {
         var text = call.query("q").orElse("").strip();
         return new Search(text.substring(0, Math.min(LONGEST, text.length())));
     }
 
-    static Optional<Integer> number(Call call, String name) {
+    static Optional<Integer> number(HttpCall call, String name) {
         return call.query(name).filter(digits -> digits.matches("[0-9]{1,9}")).map(Integer::valueOf);
     }
 

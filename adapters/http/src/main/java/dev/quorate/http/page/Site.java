@@ -13,9 +13,9 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.WatchStatus;
-import dev.quorate.http.Call;
-import dev.quorate.http.OwnNames;
-import dev.quorate.http.Reply;
+import dev.quorate.http.AllowedHostNames;
+import dev.quorate.http.HttpCall;
+import dev.quorate.http.HttpReply;
 import dev.quorate.http.Routes;
 import java.io.IOException;
 import java.net.URI;
@@ -58,11 +58,11 @@ public final class Site {
     record Message(String title, List<Words> lines) {}
 
     private interface Page {
-        Reply of(Call call, Viewer viewer);
+        HttpReply of(HttpCall call, Viewer viewer);
     }
 
     private final Sources sources;
-    private final OwnNames names;
+    private final AllowedHostNames names;
     private final Gate gate;
     private final Veil veil;
     private final Templates templates;
@@ -72,7 +72,8 @@ public final class Site {
     /// Ends the sessions of people whom these settings do not have any more.
     public Site(Settings settings, Sources sources, Sessions sessions) {
         this.sources = sources;
-        names = new OwnNames(List.of(URI.create(settings.address().base()).getHost()));
+        names = new AllowedHostNames(
+                List.of(URI.create(settings.address().base()).getHost()));
         gate = new Gate(settings, sessions);
         veil = new Veil(sources.redaction());
         templates = new Templates(veil);
@@ -99,7 +100,7 @@ public final class Site {
     /// For a bot that does not lead. Its page keeps refreshing, so that an unattended display recovers.
     public static Routes standingBy() {
         var templates = new Templates(new Veil(new Redactor()));
-        Routes.Answer away = call -> retrying(
+        Routes.Handler away = call -> retrying(
                 templates,
                 call,
                 "This bot is not the active one",
@@ -110,16 +111,16 @@ public final class Site {
     }
 
     /// The listener checks the name only on loopback. Behind a proxy, DNS rebinding could also forge its header.
-    private Routes.Answer named(Routes.Answer answer) {
-        return call -> names.include(call.host()) ? answer.to(call) : OwnNames.refusal();
+    private Routes.Handler named(Routes.Handler answer) {
+        return call -> names.allows(call.host()) ? answer.handle(call) : AllowedHostNames.refusal();
     }
 
-    private Routes.Answer inside(Page page) {
+    private Routes.Handler inside(Page page) {
         return named(call ->
                 gate.viewer(call).map(viewer -> inTurn(page, call, viewer)).orElseGet(() -> outside(call)));
     }
 
-    private Reply inTurn(Page page, Call call, Viewer viewer) {
+    private HttpReply inTurn(Page page, HttpCall call, Viewer viewer) {
         try {
             if (places.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 try {
@@ -141,7 +142,7 @@ public final class Site {
         return retrying(templates, call, "I am busy", "Too many pages are being asked for at once.");
     }
 
-    private Reply outside(Call call) {
+    private HttpReply outside(HttpCall call) {
         return gate.proxyLogin(call)
                 .map(login -> message(
                         403,
@@ -156,7 +157,7 @@ public final class Site {
                                 "Say `page` to me in your cluster's room. I answer with a link that only you see.")));
     }
 
-    private Reply welcome(Call call) {
+    private HttpReply welcome(HttpCall call) {
         var ticket = call.query(Gate.TICKET).orElse("");
         return gate.holderOf(ticket)
                 .map(person -> templates.render(
@@ -164,17 +165,17 @@ public final class Site {
                 .orElseGet(this::spent);
     }
 
-    private Reply signIn(Call call) throws IOException {
+    private HttpReply signIn(HttpCall call) throws IOException {
         if (!Gate.isFromOwnPage(call)) {
             return forged();
         }
-        return call.body(LONGEST_FORM)
+        return call.readBody(LONGEST_FORM)
                 .flatMap(form -> FormData.findField(new String(form, StandardCharsets.UTF_8), Gate.TICKET))
                 .flatMap(ticket -> gate.signIn(call, ticket))
                 .orElseGet(this::spent);
     }
 
-    private Reply spent() {
+    private HttpReply spent() {
         return message(
                 403,
                 "This link does not work any more",
@@ -182,18 +183,18 @@ public final class Site {
                 "For a new one, say `page` in your cluster's room.");
     }
 
-    private Reply forged() {
+    private HttpReply forged() {
         return message(403, "I did nothing", "Another web site has sent you here.");
     }
 
-    private Reply overview(Call call, Viewer viewer) {
+    private HttpReply overview(HttpCall call, Viewer viewer) {
         var now = sources.clock().now();
         var page = OverviewPage.of(sources.board(), viewer, call, now);
         return templates.render(
                 200, "overview", Frame.of(page.title(), viewer, now).live(WATCH, page.self(), call), page);
     }
 
-    private Reply cluster(Call call, Viewer viewer) {
+    private HttpReply cluster(HttpCall call, Viewer viewer) {
         return viewer.cluster(call.lastSegment())
                 .flatMap(sources.board()::cluster)
                 .map(view -> {
@@ -207,7 +208,7 @@ public final class Site {
                 .orElseGet(() -> missing("cluster", viewer));
     }
 
-    private Reply run(Call call, Viewer viewer) {
+    private HttpReply run(HttpCall call, Viewer viewer) {
         var entries = call.lastSegment().matches("[A-Za-z0-9-]{1,64}")
                 ? sources.journal().entries(new RunId(call.lastSegment()))
                 : List.<RunEntry>of();
@@ -236,11 +237,11 @@ public final class Site {
         };
     }
 
-    private Reply record(Call call, Viewer viewer) {
+    private HttpReply record(HttpCall call, Viewer viewer) {
         return templates.render(200, "record", frameFor("Record", viewer), RecordPage.of(index, viewer, call));
     }
 
-    private Reply csv(Call call, Viewer viewer) {
+    private HttpReply csv(HttpCall call, Viewer viewer) {
         return RecordPage.csv(index, viewer, call)
                 .map(table -> download("record.csv", "text/csv", table))
                 .orElseGet(() -> message(
@@ -253,12 +254,13 @@ public final class Site {
         return Frame.of(title, viewer, sources.clock().now());
     }
 
-    private static Reply download(String file, String type, String content) {
-        return Reply.of(200, type, content).with("Content-Disposition", "attachment; filename=\"" + file + "\"");
+    private static HttpReply download(String file, String type, String content) {
+        return HttpReply.of(200, type, content)
+                .withHeader("Content-Disposition", "attachment; filename=\"" + file + "\"");
     }
 
     /// The same answer whether it does not exist or is somebody else's.
-    private Reply missing(String thing, Viewer viewer) {
+    private HttpReply missing(String thing, Viewer viewer) {
         var message = new Message(
                 "Your rooms have no such " + thing,
                 List.of(Words.of(
@@ -268,7 +270,7 @@ public final class Site {
         return templates.render(404, "message", frameFor(message.title(), viewer), message);
     }
 
-    private Reply message(int status, String title, String... lines) {
+    private HttpReply message(int status, String title, String... lines) {
         return templates.render(
                 status,
                 "message",
@@ -276,7 +278,7 @@ public final class Site {
                 new Message(title, Stream.of(lines).map(Words::of).toList()));
     }
 
-    private static Reply retrying(Templates templates, Call call, String title, String line) {
+    private static HttpReply retrying(Templates templates, HttpCall call, String title, String line) {
         return templates.render(
                 503,
                 "message",

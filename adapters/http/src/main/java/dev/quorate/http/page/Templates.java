@@ -5,7 +5,7 @@ import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.http.Reply;
+import dev.quorate.http.HttpReply;
 import dev.quorate.http.Routes;
 import java.io.IOException;
 import java.io.StringReader;
@@ -43,18 +43,18 @@ final class Templates {
                                 .compile(resource("frame.html"))));
     }
 
-    Reply render(int status, String template, Frame frame, Object page) {
+    HttpReply render(int status, String template, Frame frame, Object page) {
         var html = Objects.requireNonNull(compiled.get(template))
                 .execute(Map.of("frame", frame, "page", page, "styleVersion", styleVersion));
-        return Reply.of(status, "text/html", html).with("Content-Security-Policy", POLICY);
+        return HttpReply.of(status, "text/html", html).withHeader("Content-Security-Policy", POLICY);
     }
 
     /// What browsers may keep. It is the same for everybody.
     Routes files() {
         var kept = "max-age=86400";
         return Routes.NONE
-                .get("/style.css", _ -> Reply.of(200, "text/css", style).with("Cache-Control", kept))
-                .get("/icon.svg", _ -> Reply.of(200, "image/svg+xml", icon).with("Cache-Control", kept));
+                .get("/style.css", _ -> HttpReply.of(200, "text/css", style).withHeader("Cache-Control", kept))
+                .get("/icon.svg", _ -> HttpReply.of(200, "image/svg+xml", icon).withHeader("Cache-Control", kept));
     }
 
     private static String resource(String name) {

@@ -5,24 +5,24 @@ import java.util.List;
 
 /// The names by which a request may call us. A web site can point its own name at our address (DNS rebinding), and
 /// then read our answers through a visitor's browser. Its requests still carry its name.
-public record OwnNames(List<String> configured) {
+public record AllowedHostNames(List<String> configured) {
 
-    public OwnNames {
+    public AllowedHostNames {
         configured = List.copyOf(configured);
     }
 
-    public boolean include(String host) {
+    public boolean allows(String host) {
         return host.equalsIgnoreCase("localhost")
-                || isAddress(host)
+                || isIpAddress(host)
                 || configured.stream().anyMatch(host::equalsIgnoreCase);
     }
 
-    public static Reply refusal() {
-        return Reply.text(
+    public static HttpReply refusal() {
+        return HttpReply.text(
                 421, "I do not answer to this name. Use the address that `http.url` names in my configuration.");
     }
 
-    private static boolean isAddress(String host) {
+    private static boolean isIpAddress(String host) {
         try {
             var _ = InetAddress.ofLiteral(host);
             return true;

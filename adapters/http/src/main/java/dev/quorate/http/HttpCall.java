@@ -11,10 +11,10 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 
 /// One request. The sender can forge everything in it but `peer`.
-public final class Call {
+public final class HttpCall {
     private final Request request;
 
-    Call(Request request) {
+    HttpCall(Request request) {
         this.request = request;
     }
 
@@ -60,7 +60,7 @@ public final class Call {
     }
 
     /// Reads the body, which nothing has read before: check the sender first. Empty if it is longer than `mostBytes`.
-    public Optional<byte[]> body(int mostBytes) throws IOException {
+    public Optional<byte[]> readBody(int mostBytes) throws IOException {
         if (request.getLength() > mostBytes) {
             return Optional.empty();
         }
