@@ -3,7 +3,7 @@ package dev.quorate.deploy.config;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import dev.quorate.deploy.yaml.YamlSection;
-import dev.quorate.http.monitoring.Token;
+import dev.quorate.http.monitoring.BearerToken;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -26,7 +26,7 @@ public record HttpTokens(Optional<SecretFile> metrics, Optional<SecretFile> aler
     private static SecretFile readTokenFile(YamlField field) {
         var file = SecretFile.of(field, "/etc/quorate/token");
         if (Files.isRegularFile(file.path()) && !holdsToken(file)) {
-            field.recordError("a token is one word of at least " + Token.SHORTEST
+            field.recordError("a token is one word of at least " + BearerToken.SHORTEST
                     + " ASCII characters; name a file with one, such as from openssl rand -hex 32");
         }
         return file;
@@ -34,7 +34,7 @@ public record HttpTokens(Optional<SecretFile> metrics, Optional<SecretFile> aler
 
     private static boolean holdsToken(SecretFile file) {
         try {
-            return Token.isFit(file.read());
+            return BearerToken.isValid(file.read());
         } catch (IOException _) {
             return false;
         }

@@ -29,8 +29,8 @@ import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.http.Routes;
-import dev.quorate.http.monitoring.Heartbeat;
-import dev.quorate.http.monitoring.Leader;
+import dev.quorate.http.monitoring.LeaderResources;
+import dev.quorate.http.monitoring.LoopHeartbeat;
 import dev.quorate.http.page.Site;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
@@ -150,8 +150,8 @@ final class Bot {
         takeover.recover(engine, clock);
         engine.warnInStatus(reloads::statusWarning);
         runPeriodically(TRIM, "idle connections", clusterConnector::closeIdle);
-        var heartbeat = new Heartbeat(clock);
-        runPeriodically(TICK, "expiry", () -> heartbeat.around(engine::tick));
+        var heartbeat = new LoopHeartbeat(clock);
+        runPeriodically(TICK, "expiry", () -> heartbeat.runRound(engine::tick));
         var forgeries = new ForgeryMonitor(store.journal(), engine::announce, clock);
         runPeriodically(TICK, "forged deliveries", () -> whileLeading(forgeries::checkDeliveries));
         runPeriodically(TRIM, "forged events", () -> whileLeading(forgeries::checkAuditRecord));
@@ -185,17 +185,17 @@ final class Bot {
                             + " my bots the same one.");
         }
         engine.watch().start();
-        closeOnStop(web.pulse().leading(leaderStatus(heartbeat)));
+        closeOnStop(web.pulse().markLeading(leaderStatus(heartbeat)));
         closeOnStop(snapshots).start();
     }
 
-    private Leader leaderStatus(Heartbeat heartbeat) {
+    private LeaderResources leaderStatus(LoopHeartbeat heartbeat) {
         var backlogs =
                 new ChatBacklogCounter(services.stream().map(Connection::chat).toList(), store.journal());
         if (configuration.http().isPresent()) {
             runPeriodically(COUNT, "backlogs", () -> whileLeading(backlogs::refresh));
         }
-        return new Leader(engine.watch(), engine.watch(), engine::activity, backlogs::latestCounts, heartbeat);
+        return new LeaderResources(engine.watch(), engine.watch(), engine::activity, backlogs::latestCounts, heartbeat);
     }
 
     private Site createSite(WebPageAddress address) {

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.port.ChatPort;
-import dev.quorate.http.monitoring.Leader;
+import dev.quorate.http.monitoring.LeaderResources;
 import dev.quorate.journal.SqlJournal;
 import dev.quorate.journal.Undelivered;
 import java.util.List;
@@ -25,11 +25,11 @@ final class ChatBacklogCounter {
         chats.forEach(chat -> counted.put(chat.chat(), journal.undelivered(chat.chat())));
     }
 
-    List<Leader.Chat> latestCounts() {
+    List<LeaderResources.ChatStatus> latestCounts() {
         return chats.stream()
                 .map(chat -> {
                     var backlog = counted.getOrDefault(chat.chat(), new Undelivered(0, Optional.empty()));
-                    return new Leader.Chat(
+                    return new LeaderResources.ChatStatus(
                             chat.chat(), chat.receiveFailure().isEmpty(), backlog.entries(), backlog.oldest());
                 })
                 .toList();

@@ -113,7 +113,7 @@ public final class LeadershipLoop {
                 whenQuiet.run();
                 return;
             }
-            web.pulse().starting();
+            web.pulse().markStarting();
             var made = createTurn(store, whenQuiet);
             turn.set(made);
             made.bot().start(() -> {
@@ -182,7 +182,7 @@ public final class LeadershipLoop {
     }
 
     private void standBy(LeaderElection election) {
-        web.pulse().standingBy();
+        web.pulse().markStandby();
         Optional.ofNullable(standbyListener.get())
                 .filter(_ -> election.isStoreAway())
                 .map(StandbyListener::consoles)

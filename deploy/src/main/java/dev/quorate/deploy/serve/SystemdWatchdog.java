@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.http.monitoring.Pulse;
+import dev.quorate.http.monitoring.ProcessHealth;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -20,16 +20,16 @@ public final class SystemdWatchdog {
 
     private final SystemdNotifySocket systemd;
     private final Duration limit;
-    private final Pulse pulse;
+    private final ProcessHealth processHealth;
 
-    private SystemdWatchdog(SystemdNotifySocket systemd, Duration limit, Pulse pulse) {
+    private SystemdWatchdog(SystemdNotifySocket systemd, Duration limit, ProcessHealth processHealth) {
         this.systemd = systemd;
         this.limit = limit;
-        this.pulse = pulse;
+        this.processHealth = processHealth;
     }
 
     /// Empty unless a unit with `WatchdogSec` has started the bot.
-    public static Optional<SystemdWatchdog> of(Map<String, String> environment, Pulse pulse) {
+    public static Optional<SystemdWatchdog> of(Map<String, String> environment, ProcessHealth processHealth) {
         var socket = environment.getOrDefault("NOTIFY_SOCKET", "");
         var micros = environment.getOrDefault("WATCHDOG_USEC", "");
         return socket.isEmpty() || !micros.matches("[1-9][0-9]{0,17}")
@@ -37,7 +37,7 @@ public final class SystemdWatchdog {
                 : Optional.of(new SystemdWatchdog(
                         new SystemdNotifySocket(socket),
                         Duration.of(Long.parseLong(micros), ChronoUnit.MICROS),
-                        pulse));
+                        processHealth));
     }
 
     /// Uses a platform thread, because virtual ones wait while a start keeps all processors busy.
@@ -55,7 +55,7 @@ public final class SystemdWatchdog {
     }
 
     void feed() {
-        var hang = pulse.hang();
+        var hang = processHealth.livenessProblem();
         if (hang.isPresent()) {
             LOG.error("{} systemd will restart me.", hang.get());
             return;

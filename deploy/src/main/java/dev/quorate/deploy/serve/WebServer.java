@@ -6,9 +6,9 @@ import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.http.AllowedHostNames;
 import dev.quorate.http.HttpListener;
 import dev.quorate.http.Routes;
-import dev.quorate.http.monitoring.Monitoring;
-import dev.quorate.http.monitoring.Pulse;
-import dev.quorate.http.monitoring.Token;
+import dev.quorate.http.monitoring.BearerToken;
+import dev.quorate.http.monitoring.MonitoringRoutes;
+import dev.quorate.http.monitoring.ProcessHealth;
 import dev.quorate.http.page.Sessions;
 import java.io.IOException;
 import java.util.List;
@@ -26,17 +26,17 @@ public final class WebServer implements AutoCloseable {
     private Optional<HttpSettings> settings = Optional.empty();
     private Optional<HttpListener> listener = Optional.empty();
 
-    private final Pulse pulse;
-    private final Monitoring monitoring;
+    private final ProcessHealth processHealth;
+    private final MonitoringRoutes monitoring;
 
     public WebServer(String version, Clock clock) {
-        pulse = new Pulse(clock);
-        monitoring = new Monitoring(pulse, version, clock);
+        processHealth = new ProcessHealth(clock);
+        monitoring = new MonitoringRoutes(processHealth, version, clock);
     }
 
     /// The liveness of the process. systemd's watchdog needs it even without a listener.
-    public Pulse pulse() {
-        return pulse;
+    public ProcessHealth pulse() {
+        return processHealth;
     }
 
     /// Opens, moves or closes the listener. One that keeps its address stays open.
@@ -70,16 +70,16 @@ public final class WebServer implements AutoCloseable {
         return sessions.orElseThrow();
     }
 
-    private static Monitoring.Admission accessRules(HttpSettings http) {
-        return new Monitoring.Admission(
+    private static MonitoringRoutes.AccessRules accessRules(HttpSettings http) {
+        return new MonitoringRoutes.AccessRules(
                 http.listen().getAddress().isLoopbackAddress() && http.url().isEmpty(),
                 http.tokens().metrics().map(WebServer::readToken),
                 http.tokens().alerts().map(WebServer::readToken));
     }
 
-    private static Token readToken(SecretFile file) {
+    private static BearerToken readToken(SecretFile file) {
         try {
-            return file.readAs(Token::new);
+            return file.readAs(BearerToken::new);
         } catch (IOException e) {
             throw new StartupException(e.getMessage() + "; write it again", e);
         }

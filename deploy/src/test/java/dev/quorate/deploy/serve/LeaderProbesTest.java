@@ -11,7 +11,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.http.monitoring.Leader;
+import dev.quorate.http.monitoring.LeaderResources;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
 import java.net.URI;
@@ -70,8 +70,8 @@ final class LeaderProbesTest {
             backlogs.refresh();
             assertThat(backlogs.latestCounts())
                     .containsExactly(
-                            new Leader.Chat("slack", true, 3, Optional.of(oldest)),
-                            new Leader.Chat("discord", true, 0, Optional.empty()));
+                            new LeaderResources.ChatStatus("slack", true, 3, Optional.of(oldest)),
+                            new LeaderResources.ChatStatus("discord", true, 0, Optional.empty()));
         }
     }
 

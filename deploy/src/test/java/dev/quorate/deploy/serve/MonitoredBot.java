@@ -13,8 +13,8 @@ import dev.quorate.core.watch.alert.AlertReceiver;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.http.Routes;
-import dev.quorate.http.monitoring.Heartbeat;
-import dev.quorate.http.monitoring.Leader;
+import dev.quorate.http.monitoring.LeaderResources;
+import dev.quorate.http.monitoring.LoopHeartbeat;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,7 +41,7 @@ final class MonitoredBot implements AutoCloseable {
     final SimulatedCluster cluster = bot.cluster;
     final ScriptedChat chat = bot.chat;
     final WebServer web = new WebServer("1.2.3", clock);
-    final Heartbeat heartbeat = new Heartbeat(clock);
+    final LoopHeartbeat heartbeat = new LoopHeartbeat(clock);
     final int port = freePort();
     final Engine engine;
 
@@ -78,14 +78,15 @@ final class MonitoredBot implements AutoCloseable {
                 return Duration.ofMillis(1500);
             }
         };
-        var slack = new Leader.Chat("slack", false, 3, Optional.of(clock.now()));
-        return web.pulse().leading(new Leader(board, alerts, engine::activity, () -> List.of(slack), heartbeat));
+        var slack = new LeaderResources.ChatStatus("slack", false, 3, Optional.of(clock.now()));
+        return web.pulse()
+                .markLeading(new LeaderResources(board, alerts, engine::activity, () -> List.of(slack), heartbeat));
     }
 
     void seconds(int count) throws InterruptedException {
         for (var left = count; left > 0; left -= 10) {
             clock.advance(Duration.ofSeconds(10));
-            heartbeat.around(engine::tick);
+            heartbeat.runRound(engine::tick);
             engine.watch().runOneRound();
         }
     }

@@ -30,7 +30,7 @@ final class ProbesTest {
             bot.clock.advance(Duration.ofSeconds(90));
             assertThat(aliveAndReady(bot)).containsExactly(503, 503);
 
-            assertThatThrownBy(() -> bot.heartbeat.around(() -> {
+            assertThatThrownBy(() -> bot.heartbeat.runRound(() -> {
                         throw new IllegalStateException("the store is away");
                     }))
                     .hasMessageContaining("away");
@@ -47,7 +47,7 @@ final class ProbesTest {
             bot.clock.advance(Duration.ofMinutes(2));
             assertThat(aliveAndReady(bot)).containsExactly(503, 503);
 
-            bot.web.pulse().standingBy();
+            bot.web.pulse().markStandby();
             assertThat(aliveAndReady(bot)).containsExactly(200, 503);
             bot.clock.advance(Duration.ofMinutes(3));
             assertThat(aliveAndReady(bot)).containsExactly(503, 503);

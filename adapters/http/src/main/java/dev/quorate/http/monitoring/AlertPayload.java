@@ -24,12 +24,12 @@ sealed interface AlertPayload {
     /// Far more than a real body of the largest size has. It bounds the memory that a tree of `{},{},` takes.
     long MOST_TOKENS = 150_000;
 
-    record Read(List<IncomingAlert> alerts) implements AlertPayload {}
+    record Parsed(List<IncomingAlert> alerts) implements AlertPayload {}
 
     /// `why` repeats nothing of the body.
     record Malformed(String why) implements AlertPayload {}
 
-    static ObjectMapper reader() {
+    static ObjectMapper newJsonReader() {
         var limits = StreamReadConstraints.builder()
                 .maxNestingDepth(16)
                 .maxTokenCount(MOST_TOKENS)
@@ -39,7 +39,7 @@ sealed interface AlertPayload {
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     }
 
-    static AlertPayload of(byte[] body, ObjectMapper reader) {
+    static AlertPayload parse(byte[] body, ObjectMapper reader) {
         JsonNode list;
         try {
             list = reader.readTree(body).path("alerts");
@@ -51,17 +51,17 @@ sealed interface AlertPayload {
         }
         var alerts = new ArrayList<IncomingAlert>();
         for (var node : list) {
-            var alert = alert(node);
+            var alert = parseAlert(node);
             if (alert.isEmpty()) {
                 return new Malformed(
                         "Alert " + (alerts.size() + 1) + " lacks a valid `status`, `startsAt` or `labels`.");
             }
             alerts.add(alert.get());
         }
-        return new Read(alerts);
+        return new Parsed(alerts);
     }
 
-    private static Optional<IncomingAlert> alert(JsonNode node) {
+    private static Optional<IncomingAlert> parseAlert(JsonNode node) {
         var status = node.path("status").asText("");
         if (!List.of("firing", "resolved").contains(status)
                 || !node.path("labels").isObject()) {
@@ -81,11 +81,11 @@ sealed interface AlertPayload {
                 .filter(given -> !given.isBlank())
                 .orElseGet(() -> UUID.nameUUIDFromBytes(labels.toString().getBytes(StandardCharsets.UTF_8))
                         .toString());
-        return time(node.path("startsAt").asText(""))
+        return parseTime(node.path("startsAt").asText(""))
                 .map(since -> new IncomingAlert(fingerprint, status.equals("firing"), since, labels, summary));
     }
 
-    private static Optional<Instant> time(String text) {
+    private static Optional<Instant> parseTime(String text) {
         try {
             return Optional.of(OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeParseException _) {

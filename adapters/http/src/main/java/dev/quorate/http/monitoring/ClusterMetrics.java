@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 /// host, so the configuration bounds the number of series.
 final class ClusterMetrics {
 
-    private final Families out;
-    private final List<Row> rows;
+    private final MetricsBuilder out;
+    private final List<ClusterData> rows;
 
-    private record Row(
+    private record ClusterData(
             ClusterStatus view, ClusterStatus.State state, Optional<Quorum> quorum, Optional<SnapshotCatalog> catalog) {
 
-        static Row of(ClusterStatus view) {
-            return new Row(
+        static ClusterData of(ClusterStatus view) {
+            return new ClusterData(
                     view,
                     view.state(),
                     view.seen()
@@ -41,7 +41,7 @@ final class ClusterMetrics {
         }
 
         /// A date in the future would silence every alert on the age. So would no sample, so it is 0 if all dates are.
-        Optional<Instant> firstCredible(Stream<Instant> newestFirst) {
+        Optional<Instant> newestNotInFuture(Stream<Instant> newestFirst) {
             var times = newestFirst.toList();
             return view.seen()
                     .filter(_ -> !times.isEmpty())
@@ -52,24 +52,24 @@ final class ClusterMetrics {
         }
     }
 
-    ClusterMetrics(Families out, List<ClusterStatus> clusters) {
+    ClusterMetrics(MetricsBuilder out, List<ClusterStatus> clusters) {
         this.out = out;
-        rows = clusters.stream().map(Row::of).toList();
+        rows = clusters.stream().map(ClusterData::of).toList();
     }
 
-    void addAll(KnownCertificates certificates) {
-        state();
-        quorum();
-        findings();
-        snapshots();
-        ofLook(
+    void addAll(CertificateExpiryCache certificates) {
+        addStateMetrics();
+        addQuorumMetrics();
+        addFindingMetrics();
+        addSnapshotMetrics();
+        observedGauge(
                 "quorate_cluster_database_size_bytes",
                 "The largest database file among the members.",
                 (seen, to) -> seen.answered().stream()
                         .mapToDouble(view -> (double) view.status().dbBytes())
                         .max()
                         .ifPresent(to::add));
-        ofLook(
+        observedGauge(
                 "quorate_cluster_database_quota_bytes",
                 "The smallest quota among the members.",
                 (seen, to) -> seen.exam().endpoints().values().stream()
@@ -77,53 +77,58 @@ final class ClusterMetrics {
                         .mapToDouble(Long::doubleValue)
                         .min()
                         .ifPresent(to::add));
-        ofLook(
+        observedGauge(
                 "quorate_certificate_expiry_timestamp_seconds",
                 "When the first certificate of this kind ends.",
                 (seen, to) -> certificates
-                        .in(seen)
-                        .forEach((kind, end) -> to.time(end, "kind", kind.name().toLowerCase(Locale.ROOT))));
+                        .earliestExpiries(seen)
+                        .forEach((kind, end) ->
+                                to.addTime(end, "kind", kind.name().toLowerCase(Locale.ROOT))));
     }
 
-    private void state() {
-        gauge("quorate_cluster_state", "1 for the state that the cluster is in, 0 for the others.", (row, to) -> {
-            for (var state : ClusterStatus.State.values()) {
-                to.flag(state == row.state(), "state", state.word());
-            }
-        });
-        gauge(
+    private void addStateMetrics() {
+        clusterGauge(
+                "quorate_cluster_state",
+                "1 for the state that the cluster is in, 0 for the others.",
+                (clusterData, to) -> {
+                    for (var state : ClusterStatus.State.values()) {
+                        to.addFlag(state == clusterData.state(), "state", state.word());
+                    }
+                });
+        clusterGauge(
                 "quorate_cluster_quiet",
                 "Whether somebody has said `quiet` for the cluster.",
-                (row, to) -> to.flag(row.view().quietUntil().isPresent()));
-        ofLook(
+                (clusterData, to) -> to.addFlag(clusterData.view().quietUntil().isPresent()));
+        observedGauge(
                 "quorate_cluster_last_look_timestamp_seconds",
                 "When the last observation of the cluster began.",
-                (seen, to) -> to.time(seen.at()));
+                (seen, to) -> to.addTime(seen.at()));
     }
 
-    private void quorum() {
-        gauge(
+    private void addQuorumMetrics() {
+        clusterGauge(
                 "quorate_cluster_voters",
                 "Voting members. Absent without a quorum.",
-                (row, to) -> row.quorum().ifPresent(quorum -> to.add(quorum.voters())));
-        gauge(
+                (clusterData, to) -> clusterData.quorum().ifPresent(quorum -> to.add(quorum.voters())));
+        clusterGauge(
                 "quorate_cluster_healthy_voters",
                 "Voting members that are proven healthy. Absent without a quorum.",
-                (row, to) -> row.quorum().ifPresent(quorum -> to.add(quorum.healthy())));
-        gauge(
+                (clusterData, to) -> clusterData.quorum().ifPresent(quorum -> to.add(quorum.healthy())));
+        clusterGauge(
                 "quorate_cluster_failure_tolerance",
                 "How many more members may fail. -1 without a quorum; absent if the bot cannot see the cluster.",
-                (row, to) -> row.quorum()
+                (clusterData, to) -> clusterData
+                        .quorum()
                         .map(Quorum::failureTolerance)
-                        .or(() -> Optional.of(-1).filter(_ -> row.state() == ClusterStatus.State.DOWN))
+                        .or(() -> Optional.of(-1).filter(_ -> clusterData.state() == ClusterStatus.State.DOWN))
                         .ifPresent(to::add));
     }
 
-    private void findings() {
-        gauge(
+    private void addFindingMetrics() {
+        clusterGauge(
                 "quorate_findings",
                 "Findings that hold now.",
-                (row, to) -> row.view().findings().stream()
+                (clusterData, to) -> clusterData.view().findings().stream()
                         .collect(Collectors.groupingBy(
                                 finding -> List.of(
                                         finding.code().id(), finding.severity().word()),
@@ -132,55 +137,63 @@ final class ClusterMetrics {
                                 to.add(count.doubleValue(), "code", kind.getFirst(), "severity", kind.getLast())));
     }
 
-    private void snapshots() {
-        gauge(
+    private void addSnapshotMetrics() {
+        clusterGauge(
                 "quorate_last_snapshot_timestamp_seconds",
                 "When the newest snapshot was taken that is not known to be damaged.",
-                (row, to) ->
-                        row.firstCredible(row.snapshots().map(Snapshot::at)).ifPresent(to::time));
-        gauge(
+                (clusterData, to) -> clusterData
+                        .newestNotInFuture(clusterData.snapshots().map(Snapshot::at))
+                        .ifPresent(to::addTime));
+        clusterGauge(
                 "quorate_last_offsite_snapshot_timestamp_seconds",
                 "When the newest snapshot was taken that has an off-site copy.",
-                (row, to) -> row.firstCredible(row.snapshots()
+                (clusterData, to) -> clusterData
+                        .newestNotInFuture(clusterData
+                                .snapshots()
                                 .filter(one -> one.copy().isPresent())
                                 .map(Snapshot::at))
-                        .ifPresent(to::time));
-        gauge(
+                        .ifPresent(to::addTime));
+        clusterGauge(
                 "quorate_last_proven_restore_timestamp_seconds",
                 "When a restore test last restored a real etcd from a snapshot that is still kept.",
-                (row, to) -> row.firstCredible(row.snapshots()
+                (clusterData, to) -> clusterData
+                        .newestNotInFuture(clusterData
+                                .snapshots()
                                 .filter(one -> one.is(Proof.Kind.RESTORED)
-                                        && row.catalog().orElseThrow().isOnDisk(one))
+                                        && clusterData.catalog().orElseThrow().isOnDisk(one))
                                 .flatMap(one -> one.proof().stream())
                                 .map(Proof::at))
-                        .ifPresent(to::time));
-        gauge(
+                        .ifPresent(to::addTime));
+        clusterGauge(
                 "quorate_latest_snapshot_keys",
                 "The keys in the snapshot that `latest` means. Absent until they are counted.",
-                (row, to) -> row.catalog()
+                (clusterData, to) -> clusterData
+                        .catalog()
                         .flatMap(SnapshotCatalog::latest)
                         .flatMap(Snapshot::keyCount)
                         .ifPresent(count -> to.add((double) count.keys())));
-        gauge(
+        clusterGauge(
                 "quorate_held_snapshots",
                 "Snapshots that retention keeps because data was lost after them.",
-                (row, to) -> row.catalog()
+                (clusterData, to) -> clusterData
+                        .catalog()
                         .ifPresent(all -> to.add((double) all.undamaged()
                                 .filter(one -> one.provenance().held().isPresent())
                                 .count())));
     }
 
-    private void ofLook(String name, String help, BiConsumer<ClusterState, Families.Samples> measure) {
-        gauge(name, help, (row, to) -> row.view().seen().ifPresent(seen -> measure.accept(seen, to)));
+    private void observedGauge(String name, String help, BiConsumer<ClusterState, MetricsBuilder.Samples> measure) {
+        clusterGauge(
+                name, help, (clusterData, to) -> clusterData.view().seen().ifPresent(seen -> measure.accept(seen, to)));
     }
 
     /// Adds the label `cluster` to each sample.
-    private void gauge(String name, String help, BiConsumer<Row, Families.Samples> measure) {
-        out.gauge(name, help, to -> {
-            for (var row : rows) {
-                var cluster = row.view().inventory().name().value();
+    private void clusterGauge(String name, String help, BiConsumer<ClusterData, MetricsBuilder.Samples> measure) {
+        out.addGauge(name, help, to -> {
+            for (var clusterData : rows) {
+                var cluster = clusterData.view().inventory().name().value();
                 measure.accept(
-                        row,
+                        clusterData,
                         (value, labels) -> to.add(
                                 value,
                                 Stream.concat(Stream.of("cluster", cluster), Stream.of(labels))

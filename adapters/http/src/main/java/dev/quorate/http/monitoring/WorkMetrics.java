@@ -10,35 +10,37 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What the leading bot itself is doing: its watch, its runs and its deliveries.
-record WorkMetrics(Families out, Instant now) {
+record WorkMetrics(MetricsBuilder out, Instant now) {
 
-    void addAll(Leader leader) {
-        out.gauge(
+    void addAll(LeaderResources leader) {
+        out.addGauge(
                 "quorate_watch_lag_seconds",
                 "How long the observation that is most overdue has been due.",
-                to -> to.add(seconds(leader.board().lag())));
-        runs(leader.activity().get());
-        chats(leader.chats().get());
+                to -> to.add(toSeconds(leader.board().lag())));
+        addRunMetrics(leader.activity().get());
+        addChatMetrics(leader.chats().get());
     }
 
-    private void runs(RunActivity activity) {
-        out.gauge(
+    private void addRunMetrics(RunActivity activity) {
+        out.addGauge(
                 "quorate_open_runs",
                 "Plans that wait for votes, and runs that are not over.",
                 to -> activity.open().stream()
                         .collect(Collectors.groupingBy(
-                                run -> List.of(cluster(run), run.state().label()), Collectors.counting()))
+                                run -> List.of(clusterName(run), run.state().label()), Collectors.counting()))
                         .forEach((kind, count) ->
                                 to.add(count.doubleValue(), "cluster", kind.getFirst(), "state", kind.getLast())));
-        out.gauge(
+        out.addGauge(
                 "quorate_vote_wait_seconds",
                 "How long the oldest plan has waited for votes.",
                 to -> activity.open().stream()
                         .filter(run -> run.state() == RunState.WAITING)
                         .collect(Collectors.toMap(
-                                WorkMetrics::cluster, run -> age(run.request().posted()), Math::max))
+                                WorkMetrics::clusterName,
+                                run -> ageInSeconds(run.request().posted()),
+                                Math::max))
                         .forEach((cluster, age) -> to.add(age, "cluster", cluster)));
-        out.counter(
+        out.addCounter(
                 "quorate_closed_runs",
                 "Plans and runs that have ended since this bot began to lead.",
                 to -> Stream.of(RunState.values())
@@ -47,30 +49,31 @@ record WorkMetrics(Families out, Instant now) {
                                 activity.closed().getOrDefault(state, 0L).doubleValue(), "state", state.label())));
     }
 
-    private void chats(List<Leader.Chat> chats) {
-        out.gauge(
+    private void addChatMetrics(List<LeaderResources.ChatStatus> chats) {
+        out.addGauge(
                 "quorate_chat_connected",
                 "Whether the bot can receive messages from the chat.",
-                to -> chats.forEach(chat -> to.flag(chat.connected(), "chat", chat.name())));
-        out.gauge(
+                to -> chats.forEach(chat -> to.addFlag(chat.connected(), "chat", chat.name())));
+        out.addGauge(
                 "quorate_outbox_messages",
                 "Messages that wait to be delivered to the chat.",
                 to -> chats.forEach(chat -> to.add((double) chat.waiting(), "chat", chat.name())));
-        out.gauge(
+        out.addGauge(
                 "quorate_outbox_wait_seconds",
                 "How long the oldest of those messages has waited; 0 without any.",
-                to -> chats.forEach(chat -> to.add(chat.oldest().map(this::age).orElse(0.0), "chat", chat.name())));
+                to -> chats.forEach(
+                        chat -> to.add(chat.oldest().map(this::ageInSeconds).orElse(0.0), "chat", chat.name())));
     }
 
-    private static String cluster(RunProgress run) {
+    private static String clusterName(RunProgress run) {
         return run.request().plan().ask().cluster().value();
     }
 
-    private double age(Instant since) {
-        return Math.max(0, seconds(Duration.between(since, now)));
+    private double ageInSeconds(Instant since) {
+        return Math.max(0, toSeconds(Duration.between(since, now)));
     }
 
-    private static double seconds(Duration time) {
+    private static double toSeconds(Duration time) {
         return time.toMillis() / 1000.0;
     }
 }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
 /// A secret that a caller shows as `Authorization: Bearer TOKEN`.
-public final class Token {
+public final class BearerToken {
 
     public static final int SHORTEST = 16;
 
@@ -14,22 +14,22 @@ public final class Token {
 
     private final byte[] secret;
 
-    public Token(String secret) {
-        if (!isFit(secret)) {
+    public BearerToken(String secret) {
+        if (!isValid(secret)) {
             throw new IllegalArgumentException("not fit for a token");
         }
         this.secret = secret.getBytes(StandardCharsets.UTF_8);
     }
 
     /// Whether the text is too long to be guessed, and arrives unchanged in a header.
-    public static boolean isFit(String text) {
+    public static boolean isValid(String text) {
         return text.length() >= SHORTEST
                 && text.length() <= 1024
                 && text.chars().allMatch(c -> c > ' ' && c <= '~');
     }
 
     /// The time of the comparison depends only on the length of what the caller sent.
-    boolean isShownBy(HttpCall call) {
+    boolean isPresentedBy(HttpCall call) {
         return call.header("Authorization")
                 .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
                 .map(header -> header.substring(SCHEME.length()).strip().getBytes(StandardCharsets.UTF_8))
@@ -37,7 +37,7 @@ public final class Token {
                 .isPresent();
     }
 
-    static HttpReply missing(String key) {
+    static HttpReply unauthorizedReply(String key) {
         return HttpReply.text(401, "Send the token from `" + key + "` as `Authorization: Bearer TOKEN`.")
                 .withHeader("WWW-Authenticate", "Bearer");
     }

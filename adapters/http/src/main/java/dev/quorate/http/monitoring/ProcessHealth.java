@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /// The liveness and readiness of this process. An unhealthy etcd, an unreachable chat or a failed store do not affect
 /// liveness, because a restart would fix none of them.
-public final class Pulse {
+public final class ProcessHealth {
 
     /// Far longer than any call to the store may take.
     private static final Duration HANGS = Duration.ofMinutes(2);
@@ -18,69 +18,70 @@ public final class Pulse {
 
     private sealed interface Role {}
 
-    private record Starting(Heartbeat since) implements Role {}
+    private record Starting(LoopHeartbeat since) implements Role {}
 
-    private record StandingBy(Heartbeat lastTry) implements Role {}
+    private record StandingBy(LoopHeartbeat lastTry) implements Role {}
 
-    private record Leading(Leader leader) implements Role {}
+    private record Leading(LeaderResources leader) implements Role {}
 
     private final Clock clock;
     private final AtomicReference<Role> role;
 
-    public Pulse(Clock clock) {
+    public ProcessHealth(Clock clock) {
         this.clock = clock;
-        role = new AtomicReference<>(new Starting(new Heartbeat(clock)));
+        role = new AtomicReference<>(new Starting(new LoopHeartbeat(clock)));
     }
 
-    public void starting() {
-        role.set(new Starting(new Heartbeat(clock)));
+    public void markStarting() {
+        role.set(new Starting(new LoopHeartbeat(clock)));
     }
 
     /// Call it after each try to lead.
-    public void standingBy() {
-        role.set(new StandingBy(new Heartbeat(clock)));
+    public void markStandby() {
+        role.set(new StandingBy(new LoopHeartbeat(clock)));
     }
 
     /// Lasts until the result is closed.
-    public AutoCloseable leading(Leader leader) {
+    public AutoCloseable markLeading(LeaderResources leader) {
         var leading = new Leading(leader);
         role.set(leading);
-        return () -> role.compareAndSet(leading, new Starting(new Heartbeat(clock)));
+        return () -> role.compareAndSet(leading, new Starting(new LoopHeartbeat(clock)));
     }
 
     /// Returns why only a restart will help; empty while the bot is alive.
-    public Optional<String> hang() {
+    public Optional<String> livenessProblem() {
         return switch (role.get()) {
             case Starting(var since) ->
-                unless(
+                problemUnless(
                         since.endedWithin(LONGEST_START),
                         "My start has taken over " + LONGEST_START.toMinutes() + " minutes.");
             case StandingBy(var lastTry) ->
-                unless(
+                problemUnless(
                         lastTry.endedWithin(HANGS),
                         "My try to lead has hung for over " + HANGS.toMinutes() + " minutes.");
             case Leading(var leader) ->
-                unless(
+                problemUnless(
                         leader.heartbeat().endedWithin(HANGS),
                         "My engine has hung for over " + HANGS.toMinutes() + " minutes.");
         };
     }
 
     /// Returns why pages and alerts should go to another bot; empty if this one serves them.
-    Optional<String> unready() {
+    Optional<String> readinessProblem() {
         return switch (role.get()) {
             case Starting _ -> Optional.of("I am starting or reloading.");
             case StandingBy _ -> Optional.of("I stand by.");
             case Leading(var leader) ->
-                unless(leader.heartbeat().succeededWithin(STALE), "I lead, but my engine hangs or fails. See my log.");
+                problemUnless(
+                        leader.heartbeat().succeededWithin(STALE), "I lead, but my engine hangs or fails. See my log.");
         };
     }
 
-    Optional<Leader> leader() {
+    Optional<LeaderResources> leader() {
         return role.get() instanceof Leading(var leader) ? Optional.of(leader) : Optional.empty();
     }
 
-    private static Optional<String> unless(boolean isWell, String trouble) {
-        return isWell ? Optional.empty() : Optional.of(trouble);
+    private static Optional<String> problemUnless(boolean isWell, String problem) {
+        return isWell ? Optional.empty() : Optional.of(problem);
     }
 }

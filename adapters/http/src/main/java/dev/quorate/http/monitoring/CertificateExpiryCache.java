@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 
 /// Caches when a cluster's certificates expire, until they change. Working that out verifies signatures, which
 /// is too slow for every scrape of many clusters.
-final class KnownCertificates {
+final class CertificateExpiryCache {
 
-    private record Known(Set<Object> shown, Map<CertificateExpiry.Kind, Instant> ends) {}
+    private record CacheEntry(Set<Object> shown, Map<CertificateExpiry.Kind, Instant> ends) {}
 
-    private final Map<ClusterName, Known> known = new HashMap<>();
+    private final Map<ClusterName, CacheEntry> known = new HashMap<>();
 
     /// Returns the first end among the certificates of each kind.
-    Map<CertificateExpiry.Kind, Instant> in(ClusterState seen) {
+    Map<CertificateExpiry.Kind, Instant> earliestExpiries(ClusterState seen) {
         var shown = seen.exam().endpoints().values().stream()
                 .flatMap(vitals -> Stream.<Object>of(vitals.credentials(), vitals.clientPort(), vitals.peerPort()))
                 .collect(Collectors.toSet());
@@ -30,7 +30,7 @@ final class KnownCertificates {
         }
         var ends = new EnumMap<CertificateExpiry.Kind, Instant>(CertificateExpiry.Kind.class);
         CertificateExpiry.listAll(seen).forEach(one -> ends.putIfAbsent(one.what(), one.notAfter()));
-        known.put(seen.name(), new Known(shown, ends));
+        known.put(seen.name(), new CacheEntry(shown, ends));
         return ends;
     }
 }

@@ -4,20 +4,20 @@ import dev.quorate.core.port.Clock;
 import java.time.Duration;
 
 /// Tracks when a loop last ended a round, and when it last did so without an exception.
-public final class Heartbeat {
+public final class LoopHeartbeat {
 
     private final Clock clock;
     private volatile Duration ended;
     private volatile Duration succeeded;
 
-    public Heartbeat(Clock clock) {
+    public LoopHeartbeat(Clock clock) {
         this.clock = clock;
         ended = clock.elapsed();
         succeeded = ended;
     }
 
     /// Runs one round of the loop.
-    public void around(Runnable round) {
+    public void runRound(Runnable round) {
         try {
             round.run();
             succeeded = clock.elapsed();

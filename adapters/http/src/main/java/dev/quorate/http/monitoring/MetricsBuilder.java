@@ -8,25 +8,25 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /// Collects the metrics of one scrape.
-final class Families {
+final class MetricsBuilder {
 
     /// The samples of one metric.
     interface Samples {
         /// `labels` are names and values in turn.
         void add(double value, String... labels);
 
-        default void flag(boolean value, String... labels) {
+        default void addFlag(boolean value, String... labels) {
             add(value ? 1 : 0, labels);
         }
 
-        default void time(Instant value, String... labels) {
+        default void addTime(Instant value, String... labels) {
             add((double) value.getEpochSecond(), labels);
         }
     }
 
     private final MetricSnapshots.Builder all = MetricSnapshots.builder();
 
-    void gauge(String name, String help, Consumer<Samples> measure) {
+    void addGauge(String name, String help, Consumer<Samples> measure) {
         var gauge = GaugeSnapshot.builder().name(name).help(help);
         measure.accept((value, labels) -> gauge.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
                 .value(value)
@@ -36,7 +36,7 @@ final class Families {
     }
 
     /// The client adds `_total` to the name.
-    void counter(String name, String help, Consumer<Samples> measure) {
+    void addCounter(String name, String help, Consumer<Samples> measure) {
         var counter = CounterSnapshot.builder().name(name).help(help);
         measure.accept((value, labels) -> counter.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
                 .value(value)
@@ -45,7 +45,7 @@ final class Families {
         all.metricSnapshot(counter.build());
     }
 
-    MetricSnapshots snapshots() {
+    MetricSnapshots build() {
         return all.build();
     }
 }

@@ -10,23 +10,23 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// Answers `/metrics` from memory. It asks no etcd, no host and no store.
-final class Scrape {
+final class MetricsEndpoint {
 
     /// Scrapes within this time share one answer, which bounds what any number of them can cost.
     private static final Duration SHARED = Duration.ofSeconds(1);
 
-    private record Made(Duration at, HttpReply reply) {}
+    private record CachedReply(Duration at, HttpReply reply) {}
 
-    private final Pulse pulse;
-    private final Webhook webhook;
+    private final ProcessHealth processHealth;
+    private final AlertWebhook webhook;
     private final String version;
     private final Clock clock;
     private final Instant started;
-    private final KnownCertificates certificates = new KnownCertificates();
-    private Optional<Made> last = Optional.empty();
+    private final CertificateExpiryCache certificates = new CertificateExpiryCache();
+    private Optional<CachedReply> last = Optional.empty();
 
-    Scrape(Pulse pulse, Webhook webhook, String version, Clock clock) {
-        this.pulse = pulse;
+    MetricsEndpoint(ProcessHealth processHealth, AlertWebhook webhook, String version, Clock clock) {
+        this.processHealth = processHealth;
         this.webhook = webhook;
         this.version = version;
         this.clock = clock;
@@ -36,25 +36,25 @@ final class Scrape {
     synchronized HttpReply reply() throws IOException {
         if (last.isEmpty() || clock.elapsed().minus(last.get().at()).compareTo(SHARED) >= 0) {
             var text = new ByteArrayOutputStream();
-            PrometheusTextFormatWriter.create().write(text, collect().snapshots());
-            last = Optional.of(new Made(
+            PrometheusTextFormatWriter.create().write(text, collect().build());
+            last = Optional.of(new CachedReply(
                     clock.elapsed(), HttpReply.of(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toByteArray())));
         }
         return last.get().reply();
     }
 
     /// A bot that stands by has no series of a cluster, so no sum over several bots counts one twice.
-    private Families collect() {
-        var out = new Families();
-        var leader = pulse.leader();
-        out.gauge("quorate_build_info", "Always 1; the label has the version.", to -> to.add(1, "version", version));
-        out.gauge("process_start_time_seconds", "When the process started.", to -> to.time(started));
-        out.gauge("quorate_leader", "Whether this bot leads.", to -> to.flag(leader.isPresent()));
-        out.gauge(
+    private MetricsBuilder collect() {
+        var out = new MetricsBuilder();
+        var leader = processHealth.leader();
+        out.addGauge("quorate_build_info", "Always 1; the label has the version.", to -> to.add(1, "version", version));
+        out.addGauge("process_start_time_seconds", "When the process started.", to -> to.addTime(started));
+        out.addGauge("quorate_leader", "Whether this bot leads.", to -> to.addFlag(leader.isPresent()));
+        out.addGauge(
                 "quorate_ready",
                 "Whether this bot leads and its engine works, as /readyz says.",
-                to -> to.flag(pulse.unready().isEmpty()));
-        webhook.addTo(out);
+                to -> to.addFlag(processHealth.readinessProblem().isEmpty()));
+        webhook.addMetricsTo(out);
         leader.ifPresent(own -> {
             new ClusterMetrics(out, own.board().clusters()).addAll(certificates);
             new WorkMetrics(out, clock.now()).addAll(own);

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /// Takes Alertmanager's deliveries. Alertmanager repeats one after a 5xx and drops it after any 4xx, also after a 429.
 /// So whatever may work later gets a 503.
-final class Webhook {
+final class AlertWebhook {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AlertWebhook.class);
 
     private static final int MOST_BYTES = 1 << 20;
     private static final int MOST_ALERTS = 1000;
@@ -52,49 +52,49 @@ final class Webhook {
         }
     }
 
-    private final Pulse pulse;
+    private final ProcessHealth processHealth;
     private final Clock clock;
     private final RateLimiter rate = new RateLimiter(EACH, BURST);
     private final Semaphore turns = new Semaphore(AT_ONCE, true);
     private final Map<Outcome, LongAdder> requests = new EnumMap<>(Outcome.class);
     private final LongAdder matched = new LongAdder();
     private final LongAdder unmatched = new LongAdder();
-    private final ObjectMapper json = AlertPayload.reader();
+    private final ObjectMapper json = AlertPayload.newJsonReader();
 
-    Webhook(Pulse pulse, Clock clock) {
-        this.pulse = pulse;
+    AlertWebhook(ProcessHealth processHealth, Clock clock) {
+        this.processHealth = processHealth;
         this.clock = clock;
 
         List.of(Outcome.values()).forEach(outcome -> requests.put(outcome, new LongAdder()));
     }
 
     /// The token comes first, so that a stranger uses up none of the limits and learns no cluster's name.
-    HttpReply answer(HttpCall call, Optional<Token> token, Optional<String> cluster) throws IOException {
+    HttpReply handle(HttpCall call, Optional<BearerToken> token, Optional<String> cluster) throws IOException {
         if (token.isEmpty()) {
             return reply(Outcome.NOT_FOUND, "The webhook is off. `http.alerts-token-file` switches it on.");
         }
-        if (!token.get().isShownBy(call)) {
+        if (!token.get().isPresentedBy(call)) {
             count(Outcome.UNAUTHORIZED);
-            return Token.missing("http.alerts-token-file");
+            return BearerToken.unauthorizedReply("http.alerts-token-file");
         }
-        var leader = pulse.leader();
+        var leader = processHealth.leader();
         if (leader.isEmpty()) {
             return reply(Outcome.UNAVAILABLE, "I do not lead now. Send it again, or to the bot that is ready.");
         }
-        if (!rate.tryTake(clock.monotonic().now()) || !getsTurn()) {
+        if (!rate.tryTake(clock.monotonic().now()) || !tryAcquireSlot()) {
             return reply(Outcome.LIMITED, "Too many deliveries. Send it again.").withHeader("Retry-After", "1");
         }
         try {
-            return read(call, leader.get(), cluster);
+            return readAlerts(call, leader.get(), cluster);
         } finally {
             turns.release();
         }
     }
 
-    private HttpReply read(HttpCall call, Leader leader, Optional<String> word) throws IOException {
+    private HttpReply readAlerts(HttpCall call, LeaderResources leader, Optional<String> word) throws IOException {
         var body = call.readBody(MOST_BYTES);
         if (body.isEmpty()) {
-            return tooLarge();
+            return tooLargeReply();
         }
         var cluster = word.filter(Address::isValid)
                 .map(ClusterName::new)
@@ -102,14 +102,14 @@ final class Webhook {
         if (word.isPresent() && cluster.isEmpty()) {
             return reply(Outcome.NOT_FOUND, "No cluster has this name. Write it as in my configuration.");
         }
-        return switch (AlertPayload.of(body.get(), json)) {
+        return switch (AlertPayload.parse(body.get(), json)) {
             case AlertPayload.Malformed(var why) -> reply(Outcome.MALFORMED, why);
-            case AlertPayload.Read(var alerts) ->
-                alerts.size() > MOST_ALERTS ? tooLarge() : take(leader, cluster, alerts);
+            case AlertPayload.Parsed(var alerts) ->
+                alerts.size() > MOST_ALERTS ? tooLargeReply() : acceptAlerts(leader, cluster, alerts);
         };
     }
 
-    private HttpReply take(Leader leader, Optional<ClusterName> cluster, List<IncomingAlert> alerts) {
+    private HttpReply acceptAlerts(LeaderResources leader, Optional<ClusterName> cluster, List<IncomingAlert> alerts) {
         try {
             var receipt = leader.alerts()
                     .receive(
@@ -127,7 +127,7 @@ final class Webhook {
         }
     }
 
-    private boolean getsTurn() {
+    private boolean tryAcquireSlot() {
         try {
             return turns.tryAcquire(FOR_A_TURN.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
@@ -136,7 +136,7 @@ final class Webhook {
         }
     }
 
-    private HttpReply tooLarge() {
+    private HttpReply tooLargeReply() {
         return reply(
                 Outcome.TOO_LARGE,
                 "I take at most 1 MiB and " + MOST_ALERTS + " alerts at once. Set `max_alerts: 200` in Alertmanager.");
@@ -151,13 +151,13 @@ final class Webhook {
         Objects.requireNonNull(requests.get(outcome)).increment();
     }
 
-    void addTo(Families out) {
-        out.counter(
+    void addMetricsTo(MetricsBuilder out) {
+        out.addCounter(
                 "quorate_webhook_requests",
                 "Deliveries to the webhook for alerts.",
                 to -> requests.forEach((outcome, count) ->
                         to.add(count.doubleValue(), "outcome", outcome.name().toLowerCase(Locale.ROOT))));
-        out.counter(
+        out.addCounter(
                 "quorate_webhook_alerts",
                 "Alerts in accepted deliveries. Nobody is told of those that match no cluster.",
                 to -> {

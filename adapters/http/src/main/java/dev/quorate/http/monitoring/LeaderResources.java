@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 /// The parts that a bot has only while it leads. Whatever a scrape reads here comes from memory.
 ///
 /// - `heartbeat`: of the engine's tick, which needs the lock on the runs, and the store
-public record Leader(
+public record LeaderResources(
         WatchStatus board,
         AlertReceiver alerts,
         Supplier<RunActivity> activity,
-        Supplier<List<Chat>> chats,
-        Heartbeat heartbeat) {
+        Supplier<List<ChatStatus>> chats,
+        LoopHeartbeat heartbeat) {
 
     /// - `waiting`, `oldest`: of the messages in its outbox
-    public record Chat(String name, boolean connected, long waiting, Optional<Instant> oldest) {}
+    public record ChatStatus(String name, boolean connected, long waiting, Optional<Instant> oldest) {}
 }
