@@ -20,8 +20,8 @@ import dev.quorate.deploy.record.PageRunTexts;
 import dev.quorate.http.AllowedHostNames;
 import dev.quorate.http.HttpListener;
 import dev.quorate.http.Routes;
-import dev.quorate.http.page.Sessions;
-import dev.quorate.http.page.Site;
+import dev.quorate.http.page.PageSessions;
+import dev.quorate.http.page.WebSite;
 import dev.quorate.runbooks.Runbooks;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -58,7 +58,7 @@ final class RehearsalBot implements AutoCloseable {
     private final ConsoleChat console;
     private final AtomicReference<Routes> routes = new AtomicReference<>(Routes.NONE);
     private final Optional<HttpListener> listener;
-    private final Optional<Site> site;
+    private final Optional<WebSite> site;
 
     RehearsalBot(Path socket, Store store, Clock clock) {
         this.clock = clock;
@@ -77,10 +77,10 @@ final class RehearsalBot implements AutoCloseable {
                 new WatchSettings(Map.of(NAME, Set.of(GROUP)), true, EVERY));
         listener = listenOnLoopback();
         var address = listener.map(open -> new WebPageAddress("http://127.0.0.1:" + open.port()));
-        site = address.map(at -> new Site(
-                new Site.Settings(at, people, List.of(inventory), Optional.empty()),
-                new Site.Sources(engine.watch(), store.journal(), new PageRunTexts(store), new Redactor(), clock),
-                new Sessions(clock)));
+        site = address.map(at -> new WebSite(
+                new WebSite.Settings(at, people, List.of(inventory), Optional.empty()),
+                new WebSite.Sources(engine.watch(), store.journal(), new PageRunTexts(store), new Redactor(), clock),
+                new PageSessions(clock)));
         console = new ConsoleChat(
                 new ConsoleChat.Settings(
                         socket, List.of(ROOM), ConsoleChat.AllowAs.OWNER, UnaryOperator.identity(), address),
@@ -90,8 +90,8 @@ final class RehearsalBot implements AutoCloseable {
 
     /// Lets a member die before the eyes of the watch. The console opens once the room has been told.
     void start() throws CannotListen, InterruptedException {
-        site.map(Site::routes).ifPresent(routes::set);
-        site.map(Site::entrance).ifPresent(engine::connect);
+        site.map(WebSite::routes).ifPresent(routes::set);
+        site.map(WebSite::entrance).ifPresent(engine::connect);
         engine.connect(List.of(console));
         engine.recover();
         engine.watch().runOneRound();

@@ -74,12 +74,12 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
     private static Stream<TimelineEntry> listDecisions(List<RunEntry> run) {
         var plan = RunProgress.of(run.subList(0, 1)).digest().brief();
         return RunHistory.of(run).linesForPage().stream()
-                .filter(told -> !RunHistory.isAboutStep(told.entry().event()))
-                .map(told -> new TimelineEntry(
-                        told.entry().at(),
-                        told.entry().event().getClass().getSimpleName(),
-                        (told.entry().event() instanceof RunEvent.Proposed ? "" : "Plan " + plan + ": ")
-                                + TextEscaper.escapeLine(told.line())));
+                .filter(eventLine -> !RunHistory.isAboutStep(eventLine.entry().event()))
+                .map(eventLine -> new TimelineEntry(
+                        eventLine.entry().at(),
+                        eventLine.entry().event().getClass().getSimpleName(),
+                        (eventLine.entry().event() instanceof RunEvent.Proposed ? "" : "Plan " + plan + ": ")
+                                + TextEscaper.escapeLine(eventLine.line())));
     }
 
     /// The facts, then one line for each moment.

@@ -2,15 +2,15 @@ package dev.quorate.deploy.record;
 
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunEntry;
-import dev.quorate.http.page.RunTexts;
+import dev.quorate.http.page.RunFormatter;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// Gives the web page the words of `quorate record`. It gets no JSON, which holds the units' settings.
-public record PageRunTexts(Store store) implements RunTexts {
+public record PageRunTexts(Store store) implements RunFormatter {
 
     @Override
-    public List<Told> describeEvents(List<RunEntry> run) {
+    public List<EventLine> describeEvents(List<RunEntry> run) {
         return RunHistory.of(run).linesForPage();
     }
 

@@ -9,7 +9,7 @@ import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
-import dev.quorate.http.page.RunTexts;
+import dev.quorate.http.page.RunFormatter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,10 +80,10 @@ public final class RunHistory {
     }
 
     /// For the web page, without the bracketed evidence of each verified step, which its timeline shows.
-    List<RunTexts.Told> linesForPage() {
+    List<RunFormatter.EventLine> linesForPage() {
         return events.stream()
                 .flatMap(event -> event.lines().stream()
-                        .map(line -> new RunTexts.Told(
+                        .map(line -> new RunFormatter.EventLine(
                                 event.entry(),
                                 event.entry().event() instanceof RunEvent.Verified proof
                                         ? line.replace(EventText.describeEvidence(proof), "")

@@ -31,7 +31,7 @@ import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.http.Routes;
 import dev.quorate.http.monitoring.LeaderResources;
 import dev.quorate.http.monitoring.LoopHeartbeat;
-import dev.quorate.http.page.Site;
+import dev.quorate.http.page.WebSite;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +68,7 @@ final class Bot {
     private final Engine engine;
     private final ClusterConnector clusterConnector;
     private final WebServer web;
-    private final Optional<Site> site;
+    private final Optional<WebSite> site;
     private final ReloadTracker reloads;
     private final AuditRecordTakeover takeover;
     private final SnapshotThread snapshots;
@@ -109,7 +109,7 @@ final class Bot {
                 configuration.watch(),
                 openPaging()));
         site = configuration.page().map(this::createSite);
-        site.map(Site::entrance).ifPresent(engine::connect);
+        site.map(WebSite::entrance).ifPresent(engine::connect);
         snapshots = new SnapshotThread(configuration, clusters, engine, this::mayAct, clock);
         consoles = configuration.chats().console().stream()
                 .map(console ->
@@ -162,7 +162,7 @@ final class Bot {
                     "old lines for other consoles",
                     () -> whileLeading(() -> StandbyRelay.trim(store.journal().outbox(), console.chat()))));
         }
-        closeOnStop(web.addLeaderRoutes(site.map(Site::routes).orElse(Routes.NONE)));
+        closeOnStop(web.addLeaderRoutes(site.map(WebSite::routes).orElse(Routes.NONE)));
         beforeListening.run();
         for (var console : consoles) {
             console.listen(engine);
@@ -198,17 +198,17 @@ final class Bot {
         return new LeaderResources(engine.watch(), engine.watch(), engine::activity, backlogs::latestCounts, heartbeat);
     }
 
-    private Site createSite(WebPageAddress address) {
+    private WebSite createSite(WebPageAddress address) {
         var clusters = configuration.clusters().stream()
                 .map(ClusterSettings::inventory)
                 .toList();
-        return new Site(
-                new Site.Settings(
+        return new WebSite(
+                new WebSite.Settings(
                         address,
                         configuration.people(),
                         clusters,
                         configuration.http().flatMap(HttpSettings::proxy)),
-                new Site.Sources(
+                new WebSite.Sources(
                         engine.watch(),
                         store.journal(),
                         new PageRunTexts(store.journal().store()),

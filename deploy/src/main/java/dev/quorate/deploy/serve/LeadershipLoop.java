@@ -9,7 +9,7 @@ import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.http.Routes;
-import dev.quorate.http.page.Site;
+import dev.quorate.http.page.WebSite;
 import dev.quorate.journal.SqliteJournal;
 import java.time.Duration;
 import java.util.Optional;
@@ -66,7 +66,7 @@ public final class LeadershipLoop {
     public void run() throws CannotListen, InterruptedException {
         web.configure(
                 configuration.http(),
-                configuration.page().map(_ -> Site.standingBy()).orElse(Routes.NONE));
+                configuration.page().map(_ -> WebSite.standbyRoutes()).orElse(Routes.NONE));
         switch (configuration.store()) {
             case StoreSettings.Sqlite sqlite -> serveAlone(sqlite);
             case StoreSettings.Postgresql postgresql -> serveWhenElected(postgresql);

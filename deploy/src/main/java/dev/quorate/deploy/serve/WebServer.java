@@ -9,7 +9,7 @@ import dev.quorate.http.Routes;
 import dev.quorate.http.monitoring.BearerToken;
 import dev.quorate.http.monitoring.MonitoringRoutes;
 import dev.quorate.http.monitoring.ProcessHealth;
-import dev.quorate.http.page.Sessions;
+import dev.quorate.http.page.PageSessions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class WebServer implements AutoCloseable {
 
     private final AtomicReference<Routes> leading = new AtomicReference<>(Routes.NONE);
-    private Optional<Sessions> sessions = Optional.empty();
+    private Optional<PageSessions> sessions = Optional.empty();
     private volatile Routes always = Routes.NONE;
     private volatile AllowedHostNames names = new AllowedHostNames(List.of());
 
@@ -65,8 +65,8 @@ public final class WebServer implements AutoCloseable {
     }
 
     /// Who is signed in to the page. A reload signs nobody out.
-    synchronized Sessions sessions(Clock clock) {
-        sessions = sessions.or(() -> Optional.of(new Sessions(clock)));
+    synchronized PageSessions sessions(Clock clock) {
+        sessions = sessions.or(() -> Optional.of(new PageSessions(clock)));
         return sessions.orElseThrow();
     }
 

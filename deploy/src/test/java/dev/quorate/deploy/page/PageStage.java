@@ -37,9 +37,9 @@ import dev.quorate.deploy.record.PageRunTexts;
 import dev.quorate.http.AllowedHostNames;
 import dev.quorate.http.HttpListener;
 import dev.quorate.http.Routes;
+import dev.quorate.http.page.PageSessions;
 import dev.quorate.http.page.ProxyLogin;
-import dev.quorate.http.page.Sessions;
-import dev.quorate.http.page.Site;
+import dev.quorate.http.page.WebSite;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,7 +75,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
     private final Map<String, Inventory> inventories = new LinkedHashMap<>();
     private final Map<ClusterName, ClusterStatus> views = Collections.synchronizedMap(new LinkedHashMap<>());
     private final ScriptedChat chat = new ScriptedChat("console");
-    private final Sessions sessions = new Sessions(clock);
+    private final PageSessions sessions = new PageSessions(clock);
     private final Engine engine;
     private final HttpListener listener;
     private volatile Routes routes = Routes.NONE;
@@ -127,16 +127,16 @@ final class PageStage implements WatchStatus, AutoCloseable {
     void configure(People people, Optional<ProxyLogin> proxy, String url) {
         var redaction = new Redactor();
         redaction.addSecrets(List.of(SECRET));
-        var site = new Site(
-                new Site.Settings(new WebPageAddress(url), people, List.copyOf(inventories.values()), proxy),
-                new Site.Sources(this, store.journal(), new PageRunTexts(store), redaction, clock),
+        var site = new WebSite(
+                new WebSite.Settings(new WebPageAddress(url), people, List.copyOf(inventories.values()), proxy),
+                new WebSite.Sources(this, store.journal(), new PageRunTexts(store), redaction, clock),
                 sessions);
         signInLinks = site.entrance();
         routes = site.routes();
     }
 
     void standBy() {
-        routes = Site.standingBy();
+        routes = WebSite.standbyRoutes();
     }
 
     String base() {

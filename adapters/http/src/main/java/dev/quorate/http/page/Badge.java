@@ -34,7 +34,7 @@ record Badge(String tone, String label) {
     }
 
     static Badge of(RunProgress run) {
-        if (QuietPage.isFor(run)) {
+        if (QuietPage.isQuietRun(run)) {
             return new Badge(IDLE, "noted");
         }
         var tone = switch (run.state()) {

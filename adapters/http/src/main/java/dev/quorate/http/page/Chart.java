@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 /// One figure of all members over time, as SVG paths. The scale begins at zero.
 ///
 /// - `top`, `middle`: the values at the upper edge and halfway there
-record Chart(String title, String top, String middle, List<Series> series, List<Lanes.Tick> ticks) {
+record Chart(String title, String top, String middle, List<Series> series, List<TimelineView.Tick> ticks) {
 
     /// The `viewBox` of the template.
     private static final int WIDTH = 600;
@@ -26,7 +26,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
     private static final int HEIGHT = 200;
 
     /// How many line styles the style sheet has.
-    private static final int LOOKS = 5;
+    private static final int LINE_STYLES = 5;
 
     /// - `last`: the newest value; `peak`: the highest
     record Series(String name, int look, String path, String last, String peak) {}
@@ -35,7 +35,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
         MILLIS,
         BYTES;
 
-        String words(long value) {
+        String format(long value) {
             return switch (this) {
                 case MILLIS -> Amounts.duration(Duration.ofMillis(value));
                 case BYTES -> Amounts.bytes(value);
@@ -43,7 +43,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
         }
 
         /// A round value above this one, whose half is round too.
-        long above(long value) {
+        long axisTopFor(long value) {
             var steps = switch (this) {
                 case MILLIS ->
                     LongStream.iterate(10, ten -> ten * 10)
@@ -56,29 +56,29 @@ record Chart(String title, String top, String middle, List<Series> series, List<
     }
 
     /// From the first reading until now, in seconds since 1970.
-    record Window(long from, long to) {
+    record TimeWindow(long from, long to) {
         private static final long SHORTEST = 60;
 
-        static Optional<Window> of(Map<String, List<Past.Point>> members, Instant now) {
+        static Optional<TimeWindow> of(Map<String, List<Past.Point>> members, Instant now) {
             var to = now.getEpochSecond();
             return members.values().stream()
                     .flatMap(List::stream)
                     .map(Past.Point::second)
                     .min(Long::compare)
-                    .map(first -> new Window(Math.min(first, to - SHORTEST), to));
+                    .map(first -> new TimeWindow(Math.min(first, to - SHORTEST), to));
         }
 
-        double share(long second) {
+        double fractionAt(long second) {
             return Math.clamp((double) (second - from) / (to - from), 0, 1);
         }
 
-        List<Lanes.Tick> ticks() {
+        List<TimelineView.Tick> ticks() {
             var pattern = to - from < 600 ? "HH:mm:ss" : to - from < 86_400 ? "HH:mm" : "MMM d, HH:mm";
             var format = DateTimeFormatter.ofPattern(pattern, Locale.US).withZone(ZoneOffset.UTC);
             return List.of(
-                    Lanes.Tick.of(0, format.format(Instant.ofEpochSecond(from))),
-                    Lanes.Tick.of(0.5, format.format(Instant.ofEpochSecond((from + to) / 2))),
-                    Lanes.Tick.of(1, "now"));
+                    TimelineView.Tick.of(0, format.format(Instant.ofEpochSecond(from))),
+                    TimelineView.Tick.of(0.5, format.format(Instant.ofEpochSecond((from + to) / 2))),
+                    TimelineView.Tick.of(1, "now"));
         }
     }
 
@@ -90,25 +90,25 @@ record Chart(String title, String top, String middle, List<Series> series, List<
             Unit unit,
             Instant now) {
         ToLongFunction<Past.Point> read = point -> point.up() ? figure.applyAsLong(point) : Past.Point.NOT_READ;
-        var highest = peak(members.values().stream().flatMap(List::stream).toList(), read);
-        return Window.of(members, now).filter(_ -> highest >= 0).map(window -> {
-            var top = unit.above(highest);
+        var highest = peakValue(members.values().stream().flatMap(List::stream).toList(), read);
+        return TimeWindow.of(members, now).filter(_ -> highest >= 0).map(window -> {
+            var top = unit.axisTopFor(highest);
             var series = new ArrayList<Series>();
             members.forEach((name, points) -> series.add(new Series(
                     name,
-                    series.size() % LOOKS,
-                    path(points, read, window, top),
-                    last(points, read, unit),
-                    peak(points, read) < 0 ? "" : unit.words(peak(points, read)))));
-            return new Chart(title, unit.words(top), unit.words(top / 2), series, window.ticks());
+                    series.size() % LINE_STYLES,
+                    svgPath(points, read, window, top),
+                    lastValueText(points, read, unit),
+                    peakValue(points, read) < 0 ? "" : unit.format(peakValue(points, read)))));
+            return new Chart(title, unit.format(top), unit.format(top / 2), series, window.ticks());
         });
     }
 
-    private static long peak(List<Past.Point> points, ToLongFunction<Past.Point> read) {
+    private static long peakValue(List<Past.Point> points, ToLongFunction<Past.Point> read) {
         return points.stream().mapToLong(read).max().orElse(Past.Point.NOT_READ);
     }
 
-    private static String last(List<Past.Point> points, ToLongFunction<Past.Point> read, Unit unit) {
+    private static String lastValueText(List<Past.Point> points, ToLongFunction<Past.Point> read, Unit unit) {
         if (!points.isEmpty() && !points.getLast().up()) {
             return "no answer";
         }
@@ -116,18 +116,19 @@ record Chart(String title, String top, String middle, List<Series> series, List<
                 .map(read::applyAsLong)
                 .filter(value -> value >= 0)
                 .findFirst()
-                .map(unit::words)
+                .map(unit::format)
                 .orElse("not read");
     }
 
     /// The line breaks where the member was down, and goes on over a reading without this figure.
-    private static String path(List<Past.Point> points, ToLongFunction<Past.Point> read, Window window, long top) {
+    private static String svgPath(
+            List<Past.Point> points, ToLongFunction<Past.Point> read, TimeWindow window, long top) {
         var path = new StringBuilder();
         var isDrawing = false;
         for (var point : points) {
             var value = read.applyAsLong(point);
             if (value >= 0) {
-                var at = Math.round(WIDTH * window.share(point.second())) + " "
+                var at = Math.round(WIDTH * window.fractionAt(point.second())) + " "
                         + Math.round(HEIGHT * (1 - (double) value / top));
                 // A line of no length makes a lone reading a dot.
                 path.append(isDrawing ? "L" + at : "M" + at + "h0");

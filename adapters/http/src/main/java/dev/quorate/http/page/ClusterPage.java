@@ -32,77 +32,77 @@ record ClusterPage(
         String seen,
         boolean stale,
         List<String> remarks,
-        List<RunIndex.Run> open,
+        List<RunIndex.RunRow> open,
         List<Advice> next,
-        List<Found> findings,
+        List<FindingRow> findings,
         List<MemberRow> members,
-        History history,
-        List<Saved> snapshots,
+        ClusterHistoryView history,
+        List<SnapshotRow> snapshots,
         String restored,
         String olderSnapshots,
-        List<Certificate> certificates,
+        List<CertificateRow> certificates,
         boolean usesTls,
-        List<RunIndex.Run> runs,
+        List<RunIndex.RunRow> runs,
         String record) {
     private static final int MOST_FINDINGS = 30;
-    private static final int MOST_CLUES = 5;
+    private static final int MOST_EVIDENCE = 5;
     private static final int MOST_SNAPSHOTS = 6;
     private static final int DAYS_TO_RENEW = 30;
     private static final Duration STALE = Duration.ofMinutes(1);
 
-    record Found(
+    record FindingRow(
             Badge badge,
             String code,
-            Words summary,
-            List<Evidence> evidence,
-            List<Words> meaning,
+            RichText summary,
+            List<EvidenceRow> evidence,
+            List<RichText> meaning,
             List<Advice> cures) {}
 
-    record Evidence(String at, String text) {}
+    record EvidenceRow(String at, String text) {}
 
     /// Shell commands are shown only in the chat: they can hold a unit's settings, and masking would change them.
-    record Advice(Words words, String command, boolean hasShellLines) {}
+    record Advice(RichText words, String command, boolean hasShellLines) {}
 
-    record Saved(
+    record SnapshotRow(
             String file, String age, String size, String revision, Badge badge, String facts, List<String> remarks) {}
 
-    record Certificate(String where, String what, String name, String until, Badge badge) {}
+    record CertificateRow(String where, String what, String name, String until, Badge badge) {}
 
-    static ClusterPage of(ClusterStatus view, List<RunIndex.Run> runs, Instant now) {
+    static ClusterPage of(ClusterStatus view, List<RunIndex.RunRow> runs, Instant now) {
         var name = view.inventory().name();
         var catalog = view.seen().map(ClusterState::catalog);
-        var snapshots = catalog.map(all -> saved(all, now)).orElse(List.of());
+        var snapshots = catalog.map(all -> snapshotRows(all, now)).orElse(List.of());
         var older = catalog.map(all -> all.all().size()).orElse(0) - snapshots.size();
         return new ClusterPage(
                 name.value(),
                 Badge.of(view.state()),
                 view.headline(),
                 view.seen()
-                        .map(seen -> Utc.clock(seen.at()) + ", " + Words.span(seen.at(), now) + " ago")
+                        .map(seen -> Utc.clock(seen.at()) + ", " + RichText.formatSpan(seen.at(), now) + " ago")
                         .orElse(""),
                 view.seen().filter(seen -> seen.at().plus(STALE).isBefore(now)).isPresent(),
                 remarks(view, now),
                 runs.stream().filter(run -> !run.state().isOver()).toList(),
-                view.advice().first().map(finding -> cures(finding, name)).orElse(List.of()),
+                view.advice().first().map(finding -> adviceFor(finding, name)).orElse(List.of()),
                 view.findings().stream()
                         .limit(MOST_FINDINGS)
-                        .map(finding -> found(finding.matters() ? finding.withCures(List.of()) : finding, name))
+                        .map(finding -> toFindingRow(finding.matters() ? finding.withCures(List.of()) : finding, name))
                         .toList(),
                 view.seen().map(MemberRow::of).orElse(List.of()),
-                History.of(view.past(), now),
+                ClusterHistoryView.of(view.past(), now),
                 snapshots,
                 catalog.flatMap(SnapshotCatalog::lastRestored)
                         .flatMap(Snapshot::proof)
-                        .map(proof -> Words.span(proof.at(), now) + " ago")
+                        .map(testResult -> RichText.formatSpan(testResult.at(), now) + " ago")
                         .orElse(""),
-                older > 0 ? Words.count(older, "older snapshot") : "",
+                older > 0 ? RichText.formatCount(older, "older snapshot") : "",
                 view.seen().map(CertificateExpiry::listAll).orElse(List.of()).stream()
-                        .map(one -> certificate(one, now))
+                        .map(one -> toCertificateRow(one, now))
                         .toList(),
                 view.inventory().endpoints().stream()
                         .anyMatch(url -> url.scheme().equals("https")),
                 runs,
-                Link.to(Link.RECORD).with("cluster", name).toString());
+                SiteLink.to(SiteLink.RECORD).withParam("cluster", name).toString());
     }
 
     private static List<String> remarks(ClusterStatus view, Instant now) {
@@ -112,37 +112,39 @@ record ClusterPage(
                 : List.of("Its findings are not posted in its rooms.");
     }
 
-    private static Found found(Finding finding, ClusterName cluster) {
-        return new Found(
+    private static FindingRow toFindingRow(Finding finding, ClusterName cluster) {
+        return new FindingRow(
                 Badge.of(finding.severity()),
                 finding.code().id(),
-                Words.of(finding.summary()),
+                RichText.of(finding.summary()),
                 finding.evidence().stream()
-                        .limit(MOST_CLUES)
-                        .map(clue -> new Evidence(Utc.clock(clue.at()), clue.text()))
+                        .limit(MOST_EVIDENCE)
+                        .map(item -> new EvidenceRow(Utc.clock(item.at()), item.text()))
                         .toList(),
                 Stream.of(finding.meaning())
                         .filter(text -> !text.isEmpty())
-                        .map(Words::of)
+                        .map(RichText::of)
                         .toList(),
-                cures(finding, cluster));
+                adviceFor(finding, cluster));
     }
 
-    private static List<Advice> cures(Finding finding, ClusterName cluster) {
-        return finding.plainCures().stream().map(cure -> advice(cure, cluster)).toList();
+    private static List<Advice> adviceFor(Finding finding, ClusterName cluster) {
+        return finding.plainCures().stream()
+                .map(cure -> toAdvice(cure, cluster))
+                .toList();
     }
 
     /// A command names its cluster, because the room in which it is pasted may have several.
-    private static Advice advice(Cure cure, ClusterName cluster) {
-        var words = Words.of(cure.words().replaceFirst(":$", "."));
+    private static Advice toAdvice(Cure cure, ClusterName cluster) {
+        var richText = RichText.of(cure.words().replaceFirst(":$", "."));
         return switch (cure) {
-            case Cure.Command command -> new Advice(words, naming(cluster, command.command()), false);
+            case Cure.Command command -> new Advice(richText, addClusterName(cluster, command.command()), false);
             case Cure.ByHand _, Cure.Choice _ ->
-                new Advice(words, "", !cure.lines().isEmpty());
+                new Advice(richText, "", !cure.lines().isEmpty());
         };
     }
 
-    private static String naming(ClusterName cluster, String command) {
+    private static String addClusterName(ClusterName cluster, String command) {
         var parts = command.split("(?= because )", 2);
         return parts[0].endsWith(" on " + cluster)
                 ? command
@@ -150,23 +152,23 @@ record ClusterPage(
     }
 
     /// The newest, and the older ones that somebody would restore.
-    private static List<Saved> saved(SnapshotCatalog catalog, Instant now) {
+    private static List<SnapshotRow> snapshotRows(SnapshotCatalog catalog, Instant now) {
         var latest = catalog.latest();
         var wanted = catalog.all().stream()
                 .skip(MOST_SNAPSHOTS)
                 .filter(one -> one.provenance().held().isPresent() || latest.equals(Optional.of(one)))
                 .limit(MOST_SNAPSHOTS);
         return Stream.concat(catalog.all().stream().limit(MOST_SNAPSHOTS), wanted)
-                .map(one -> saved(one, catalog, now))
+                .map(one -> toSnapshotRow(one, catalog, now))
                 .toList();
     }
 
-    private static Saved saved(Snapshot snapshot, SnapshotCatalog catalog, Instant now) {
+    private static SnapshotRow toSnapshotRow(Snapshot snapshot, SnapshotCatalog catalog, Instant now) {
         var keys = snapshot.keyCount()
-                .map(count -> ", " + Words.count(count.keys(), "key"))
+                .map(count -> ", " + RichText.formatCount(count.keys(), "key"))
                 .orElse("");
         var isOnDisk = catalog.isOnDisk(snapshot);
-        var place = snapshot.copy()
+        var location = snapshot.copy()
                 .map(_ -> isOnDisk ? ", has an off-site copy" : ", only off-site")
                 .orElse("");
         var remarks = Stream.of(
@@ -176,7 +178,7 @@ record ClusterPage(
                 .flatMap(Optional::stream)
                 .toList();
         // A good test result that is stored beside an off-site copy is not trusted.
-        var proof = snapshot.proof()
+        var testResult = snapshot.proof()
                 .filter(known -> isOnDisk || known.kind() == Proof.Kind.DAMAGED)
                 .map(Proof::kind)
                 .map(kind -> new Badge(
@@ -186,25 +188,27 @@ record ClusterPage(
                             case DAMAGED -> Badge.BAD;
                         },
                         kind.word()));
-        return new Saved(
+        return new SnapshotRow(
                 snapshot.fileName(),
-                snapshot.isDatedAfter(now) ? "Dated in the future" : Words.span(snapshot.at(), now) + " old",
+                snapshot.isDatedAfter(now) ? "Dated in the future" : RichText.formatSpan(snapshot.at(), now) + " old",
                 Amounts.bytes(snapshot.bytes()),
                 String.format(Locale.ROOT, "%,d", snapshot.revision()),
-                proof.orElse(new Badge(Badge.IDLE, "not tested")),
-                keys + place,
+                testResult.orElse(new Badge(Badge.IDLE, "not tested")),
+                keys + location,
                 remarks);
     }
 
-    private static Certificate certificate(CertificateExpiry one, Instant now) {
+    private static CertificateRow toCertificateRow(CertificateExpiry one, Instant now) {
         var days = one.daysLeft(now);
-        return new Certificate(
+        return new CertificateRow(
                 one.where().word(),
                 one.what().words(),
                 one.name(),
                 LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC).toString(),
                 days < 0
                         ? new Badge(Badge.BAD, "expired")
-                        : new Badge(days < DAYS_TO_RENEW ? Badge.WARN : Badge.GOOD, Words.span(now, one.notAfter())));
+                        : new Badge(
+                                days < DAYS_TO_RENEW ? Badge.WARN : Badge.GOOD,
+                                RichText.formatSpan(now, one.notAfter())));
     }
 }

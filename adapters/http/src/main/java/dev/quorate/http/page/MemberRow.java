@@ -34,7 +34,7 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
                 member.name(),
                 member.learner() ? "learner" : member.id().equals(clear.leader()) ? "leader" : "voter",
                 answer.map(view -> view.status().version().toString()).orElse(""),
-                answer.map(view -> database(seen, view)).orElse(""),
+                answer.map(view -> describeDbSize(seen, view)).orElse(""),
                 why);
     }
 
@@ -48,7 +48,7 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
                         "",
                         "",
                         answer.status().version().toString(),
-                        database(seen, answer),
+                        describeDbSize(seen, answer),
                         answer.reading() instanceof EndpointView.NotCurrent(var why, _) ? why : "");
             case EndpointView.Silent silent ->
                 new MemberRow(
@@ -64,7 +64,7 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
         };
     }
 
-    private static String database(ClusterState seen, EndpointView.Answered view) {
+    private static String describeDbSize(ClusterState seen, EndpointView.Answered view) {
         var quota = seen.exam().of(view.endpoint()).flatMap(Vitals::quota).map(bytes -> " of " + Amounts.bytes(bytes));
         return view.status().dbBytes() > 0 ? Amounts.bytes(view.status().dbBytes()) + quota.orElse("") : "";
     }

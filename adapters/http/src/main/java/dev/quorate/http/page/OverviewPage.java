@@ -26,44 +26,44 @@ import java.util.stream.Stream;
 record OverviewPage(
         String title,
         String summaryTone,
-        List<Filter> filters,
+        List<StateFilter> filters,
         String query,
         String state,
         boolean searchable,
-        List<Tile> troubled,
-        List<Tile> calm,
+        List<ClusterTile> troubled,
+        List<ClusterTile> calm,
         String late,
         String range,
         String previous,
         String next,
-        Link self) {
+        SiteLink self) {
     static final int PER_PAGE = 200;
     private static final int FEW = 12;
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
     private static final Duration LATE = Duration.ofSeconds(30);
 
-    record Filter(String tone, String label, String count, String href, boolean chosen) {}
+    record StateFilter(String tone, String label, String count, String href, boolean chosen) {}
 
     /// - `cause`: the first finding that matters; `more`: what else the cluster's page has
-    record Tile(
+    record ClusterTile(
             String name,
             String href,
             Badge badge,
             List<MemberRow> members,
             String reserve,
             String headline,
-            List<Words> cause,
+            List<RichText> cause,
             String more,
             String run) {}
 
     /// Keeps the state, so that sorting does not derive it from the observation again.
-    private record Rated(ClusterStatus view, ClusterStatus.State state, String order) {
+    private record RankedCluster(ClusterStatus view, ClusterStatus.State state, String order) {
         /// Numbers get one length, so that edge-9 comes before edge-10.
-        static Rated of(ClusterStatus view) {
-            return new Rated(
+        static RankedCluster of(ClusterStatus view) {
+            return new RankedCluster(
                     view,
                     view.state(),
-                    DIGITS.matcher(name(view))
+                    DIGITS.matcher(nameOf(view))
                             .replaceAll(digits ->
                                     "0".repeat(Math.max(0, 9 - digits.group().length())) + digits.group()));
         }
@@ -71,70 +71,71 @@ record OverviewPage(
 
     static OverviewPage of(WatchStatus watchStatus, Viewer viewer, HttpCall call, Instant now) {
         var all = watchStatus.clusters().stream()
-                .filter(view -> viewer.sees(view.inventory().name()))
-                .map(Rated::of)
-                .sorted(Comparator.comparing(Rated::state)
-                        .thenComparingInt(rated -> tolerance(rated.view()))
-                        .thenComparing(Rated::order))
+                .filter(view -> viewer.canSee(view.inventory().name()))
+                .map(RankedCluster::of)
+                .sorted(Comparator.comparing(RankedCluster::state)
+                        .thenComparingInt(rankedCluster -> sortTolerance(rankedCluster.view()))
+                        .thenComparing(RankedCluster::order))
                 .toList();
-        var query = Search.of(call);
+        var query = SearchQuery.of(call);
         var state = call.query("state").orElse("");
         var found = all.stream()
-                .filter(rated -> state.isEmpty() || rated.state().word().equals(state))
-                .filter(rated -> query.isEmpty()
-                        || query.matches(name(rated.view()) + " "
-                                + rated.view().inventory().hosts()))
+                .filter(rankedCluster ->
+                        state.isEmpty() || rankedCluster.state().word().equals(state))
+                .filter(rankedCluster -> query.isEmpty()
+                        || query.matches(nameOf(rankedCluster.view()) + " "
+                                + rankedCluster.view().inventory().hosts()))
                 .toList();
         var pages = Math.max(1, Math.ceilDiv(found.size(), PER_PAGE));
-        var page = Math.clamp(Search.number(call, "page").orElse(1), 1, pages);
+        var page = Math.clamp(SearchQuery.intParameter(call, "page").orElse(1), 1, pages);
         var from = (page - 1) * PER_PAGE;
         var shown = found.subList(from, Math.min(found.size(), from + PER_PAGE));
-        var searched = Link.to("/").with("q", query.text());
-        var first = searched.with("state", state);
+        var searched = SiteLink.to("/").withParam("q", query.text());
+        var first = searched.withParam("state", state);
         return new OverviewPage(
-                title(all),
+                buildTitle(all),
                 all.isEmpty() ? Badge.IDLE : Badge.of(all.getFirst().state()).tone(),
-                filters(all, searched, state),
+                buildFilters(all, searched, state),
                 query.text(),
                 state,
                 all.size() > FEW || !query.isEmpty(),
                 shown.stream()
-                        .filter(rated -> rated.state() != ClusterStatus.State.HEALTHY)
-                        .map(rated -> tile(rated, now))
+                        .filter(rankedCluster -> rankedCluster.state() != ClusterStatus.State.HEALTHY)
+                        .map(rankedCluster -> toTile(rankedCluster, now))
                         .toList(),
                 shown.stream()
-                        .filter(rated -> rated.state() == ClusterStatus.State.HEALTHY)
-                        .map(rated -> tile(rated, now))
+                        .filter(rankedCluster -> rankedCluster.state() == ClusterStatus.State.HEALTHY)
+                        .map(rankedCluster -> toTile(rankedCluster, now))
                         .toList(),
-                watchStatus.lag().compareTo(LATE) > 0 ? Words.span(now.minus(watchStatus.lag()), now) : "",
+                watchStatus.lag().compareTo(LATE) > 0 ? RichText.formatSpan(now.minus(watchStatus.lag()), now) : "",
                 pages == 1
                         ? ""
                         : String.format(Locale.ROOT, "%,d to %,d of %,d", from + 1, from + shown.size(), found.size()),
-                page == 1 ? "" : first.with("page", page - 1).toString(),
-                page == pages ? "" : first.with("page", page + 1).toString(),
-                page == 1 ? first : first.with("page", page));
+                page == 1 ? "" : first.withParam("page", page - 1).toString(),
+                page == pages ? "" : first.withParam("page", page + 1).toString(),
+                page == 1 ? first : first.withParam("page", page));
     }
 
     /// Healthy clusters all rank the same and so sort by name, which keeps their tiles from moving.
-    private static int tolerance(ClusterStatus view) {
-        return quorum(view)
+    private static int sortTolerance(ClusterStatus view) {
+        return quorumOf(view)
                 .filter(quorum -> quorum.healthy() < quorum.voters())
                 .map(Quorum::failureTolerance)
                 .orElse(Integer.MAX_VALUE);
     }
 
-    private static String title(List<Rated> all) {
+    private static String buildTitle(List<RankedCluster> all) {
         if (all.isEmpty()) {
             return "Your rooms have no cluster";
         }
         var unwell = all.stream()
-                .filter(rated -> rated.state() != ClusterStatus.State.HEALTHY)
+                .filter(rankedCluster -> rankedCluster.state() != ClusterStatus.State.HEALTHY)
                 .count();
         if (all.size() == 1) {
-            return name(all.getFirst().view()) + (unwell == 0 ? " is healthy" : " needs attention");
+            return nameOf(all.getFirst().view()) + (unwell == 0 ? " is healthy" : " needs attention");
         }
         return unwell == 0
-                ? "All " + Words.count(all.size(), "cluster") + " are healthy"
+                ? "All " + RichText.formatCount(all.size(), "cluster") + " are healthy"
                 : String.format(
                         Locale.ROOT,
                         "%,d of %,d clusters %s attention",
@@ -143,42 +144,48 @@ record OverviewPage(
                         Amounts.plural(unwell, "needs", "need"));
     }
 
-    private static List<Filter> filters(List<Rated> all, Link link, String chosen) {
-        var filters = new ArrayList<>(List.of(new Filter(
+    private static List<StateFilter> buildFilters(List<RankedCluster> all, SiteLink link, String chosen) {
+        var filters = new ArrayList<>(List.of(new StateFilter(
                 "all", "all", String.format(Locale.ROOT, "%,d", all.size()), link.toString(), chosen.isEmpty())));
         for (var state : ClusterStatus.State.values()) {
-            var count = all.stream().filter(rated -> rated.state() == state).count();
+            var count = all.stream()
+                    .filter(rankedCluster -> rankedCluster.state() == state)
+                    .count();
             var isChosen = state.word().equals(chosen);
             if (count > 0 || isChosen) {
-                filters.add(new Filter(
+                filters.add(new StateFilter(
                         Badge.of(state).tone(),
                         state.word(),
                         String.format(Locale.ROOT, "%,d", count),
-                        link.with("state", state.word()).toString(),
+                        link.withParam("state", state.word()).toString(),
                         isChosen));
             }
         }
         return filters;
     }
 
-    private static Tile tile(Rated rated, Instant now) {
-        var view = rated.view();
+    private static ClusterTile toTile(RankedCluster rankedCluster, Instant now) {
+        var view = rankedCluster.view();
         var cause = view.findings().stream()
                 .filter(Finding::matters)
                 .limit(1)
-                .map(finding -> Words.of(finding.summary()))
+                .map(finding -> RichText.of(finding.summary()))
                 .toList();
         var others = view.findings().size() - cause.size();
         var more = Stream.concat(
-                Stream.of(Words.count(others, cause.isEmpty() ? "note" : "more finding"))
+                Stream.of(RichText.formatCount(others, cause.isEmpty() ? "note" : "more finding"))
                         .filter(_ -> others > 0),
-                view.quietUntil().filter(now::isBefore).map(until -> "quiet for " + Words.span(now, until)).stream());
-        return new Tile(
-                name(view),
-                Link.to(view.inventory().name()),
-                Badge.of(rated.state()),
+                view
+                        .quietUntil()
+                        .filter(now::isBefore)
+                        .map(until -> "quiet for " + RichText.formatSpan(now, until))
+                        .stream());
+        return new ClusterTile(
+                nameOf(view),
+                SiteLink.to(view.inventory().name()),
+                Badge.of(rankedCluster.state()),
                 view.seen().map(MemberRow::of).orElse(List.of()),
-                quorum(view)
+                quorumOf(view)
                         .map(quorum -> quorum.healthy() + " of " + quorum.voters() + " up, can lose "
                                 + Math.max(0, quorum.failureTolerance()))
                         .orElse(""),
@@ -189,11 +196,11 @@ record OverviewPage(
                         .flatMap(seen -> seen.exam()
                                 .underWay()
                                 .or(() -> seen.exam().runs().stream().findFirst()))
-                        .map(OverviewPage::words)
+                        .map(OverviewPage::describeRun)
                         .orElse(""));
     }
 
-    private static String words(OpenRun run) {
+    private static String describeRun(OpenRun run) {
         var state = switch (run.state()) {
             case WAITING -> "Waiting for approval";
             case RUNNING -> "Running " + run.where();
@@ -203,14 +210,14 @@ record OverviewPage(
         return state + ": " + run.title();
     }
 
-    private static Optional<Quorum> quorum(ClusterStatus view) {
+    private static Optional<Quorum> quorumOf(ClusterStatus view) {
         return view.seen()
                 .flatMap(seen -> seen.health() instanceof ClusterHealth.Clear clear
                         ? Optional.of(clear.quorum())
                         : Optional.empty());
     }
 
-    private static String name(ClusterStatus view) {
+    private static String nameOf(ClusterStatus view) {
         return view.inventory().name().value();
     }
 }

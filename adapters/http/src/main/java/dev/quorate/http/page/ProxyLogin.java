@@ -25,11 +25,11 @@ public record ProxyLogin(
     }
 
     /// Whom the proxy has signed in, in its own words.
-    Optional<String> login(HttpCall call) {
+    Optional<String> readLogin(HttpCall call) {
         return from.contains(call.peer()) ? call.header(header).filter(name -> !name.isBlank()) : Optional.empty();
     }
 
-    Optional<Person> person(String login, People people) {
+    Optional<Person> findPerson(String login, People people) {
         return Optional.ofNullable(logins.isEmpty() ? login : logins.get(login)).flatMap(people::findByName);
     }
 

@@ -7,7 +7,7 @@ import dev.quorate.core.watch.QuietPeriods;
 /// The page of a `quiet` command. The audit record keeps it as a run, but it has no vote, step or journal.
 record QuietPage(String title, String cluster, String clusterHref, String asked, String reason, String id) {
 
-    static boolean isFor(RunProgress run) {
+    static boolean isQuietRun(RunProgress run) {
         return run.request().plan().ask().runbook().equals(QuietPeriods.RUNBOOK);
     }
 
@@ -16,7 +16,7 @@ record QuietPage(String title, String cluster, String clusterHref, String asked,
         return new QuietPage(
                 plan.title(),
                 plan.ask().cluster().value(),
-                Link.to(plan.ask().cluster()),
+                SiteLink.to(plan.ask().cluster()),
                 run.request().asker() + ", " + Utc.day(run.request().posted()),
                 plan.ask().reason().orElse(""),
                 run.run().value());

@@ -32,7 +32,7 @@ final class RunIndex {
     private static final int LONGEST_REASON = 500;
 
     /// Its texts are masked already. Otherwise a search could spell out what the page hides.
-    record Run(
+    record RunRow(
             RunId id,
             ClusterName cluster,
             Instant at,
@@ -43,14 +43,14 @@ final class RunIndex {
             String approvers,
             String reason) {
         String href() {
-            return Link.to(id);
+            return SiteLink.to(id);
         }
 
         String time() {
             return Utc.day(at);
         }
 
-        String searched() {
+        String searchText() {
             return String.join(
                     " ", id.value(), cluster.value(), time(), badge.label(), title, asker, approvers, reason);
         }
@@ -58,32 +58,32 @@ final class RunIndex {
 
     /// - `left`: how many of the oldest runs were not read
     /// - `unreadable`: whether a run was left out because it is damaged, or from a newer version
-    record Found(List<Run> runs, int left, boolean unreadable) {}
+    record SearchResult(List<RunRow> runs, int left, boolean unreadable) {}
 
     private final AuditRecord auditRecord;
-    private final Veil veil;
+    private final SecretMask secretMask;
     private final Clock clock;
-    private final Map<RunId, Run> over = new ConcurrentHashMap<>();
+    private final Map<RunId, RunRow> over = new ConcurrentHashMap<>();
 
-    RunIndex(AuditRecord auditRecord, Veil veil, Clock clock) {
+    RunIndex(AuditRecord auditRecord, SecretMask secretMask, Clock clock) {
         this.auditRecord = auditRecord;
-        this.veil = veil;
+        this.secretMask = secretMask;
         this.clock = clock;
     }
 
     /// The newest first.
-    List<RunId> ids(Optional<ClusterName> cluster) {
+    List<RunId> listIds(Optional<ClusterName> cluster) {
         return cluster.map(auditRecord::runs).orElseGet(auditRecord::runs);
     }
 
     /// Goes through `ids` until it has `most` runs that are wanted, or the time is over.
-    Found find(List<RunId> ids, Predicate<Run> wanted, int most, Duration time) {
+    SearchResult find(List<RunId> ids, Predicate<RunRow> wanted, int most, Duration time) {
         var deadline = clock.elapsed().plus(time);
-        var found = new ArrayList<Run>();
+        var found = new ArrayList<RunRow>();
         var unreadable = false;
         var at = 0;
         for (; at < ids.size() && clock.elapsed().compareTo(deadline) <= 0; at++) {
-            var run = run(ids.get(at));
+            var run = loadRun(ids.get(at));
             unreadable |= run.isEmpty();
             if (run.filter(wanted).isPresent()) {
                 if (found.size() == most) {
@@ -92,10 +92,10 @@ final class RunIndex {
                 found.add(run.get());
             }
         }
-        return new Found(found, ids.size() - at, unreadable);
+        return new SearchResult(found, ids.size() - at, unreadable);
     }
 
-    private Optional<Run> run(RunId id) {
+    private Optional<RunRow> loadRun(RunId id) {
         var known = over.get(id);
         if (known != null) {
             return Optional.of(known);
@@ -103,7 +103,7 @@ final class RunIndex {
         try {
             var run = Optional.of(auditRecord.entries(id))
                     .filter(entries -> !entries.isEmpty())
-                    .map(this::line);
+                    .map(this::summarize);
             run.filter(read -> read.state().isOver() && over.size() < MOST_KEPT).ifPresent(read -> over.put(id, read));
             return run;
         } catch (AuditRecord.StoreException _) {
@@ -111,7 +111,7 @@ final class RunIndex {
         }
     }
 
-    private Run line(List<RunEntry> entries) {
+    private RunRow summarize(List<RunEntry> entries) {
         var run = RunProgress.of(entries);
         var ask = run.request().plan().ask();
         var title = run.request().plan().title().replaceFirst(Pattern.quote(" in " + ask.cluster()) + "$", "");
@@ -120,15 +120,15 @@ final class RunIndex {
                 .or(() -> run.votes().stream()
                         .flatMap(vote -> vote instanceof Vote.Yes yes ? yes.reason().stream() : Stream.empty())
                         .findFirst());
-        return new Run(
+        return new RunRow(
                 run.run(),
                 ask.cluster(),
                 entries.getFirst().at(),
                 run.state(),
                 Badge.of(run),
-                veil.apply(CardHeadline.capitalize(title)),
+                secretMask.apply(CardHeadline.capitalize(title)),
                 run.request().asker(),
                 approvers.collect(Collectors.joining(", ")),
-                TextEscaper.truncate(veil.apply(reason.orElse("")), LONGEST_REASON));
+                TextEscaper.truncate(secretMask.apply(reason.orElse("")), LONGEST_REASON));
     }
 }

@@ -45,17 +45,17 @@ record RunPage(
         String asked,
         String took,
         List<Fact> facts,
-        List<Lanes> timeline,
-        List<Stage> phases,
-        List<Logged> journal,
+        List<TimelineView> timeline,
+        List<PhaseSection> phases,
+        List<LogLine> journal,
         String earlier) {
 
     static final int MOST_LINES = 150;
     private static final int LONGEST_LINE = 600;
 
-    record Fact(String label, Words words) {}
+    record Fact(String label, RichText words) {}
 
-    record Stage(String title, String tone, List<StepRow> rows) {}
+    record PhaseSection(String title, String tone, List<StepRow> rows) {}
 
     record StepRow(int number, String title, Badge badge, String took, boolean noWayBack) {
         boolean done() {
@@ -63,24 +63,24 @@ record RunPage(
         }
     }
 
-    record Logged(String at, String text, boolean fromHost) {}
+    record LogLine(String at, String text, boolean fromHost) {}
 
-    static RunPage of(List<RunEntry> entries, Inventory cluster, RunTexts texts, Veil veil) {
+    static RunPage of(List<RunEntry> entries, Inventory cluster, RunFormatter texts, SecretMask secretMask) {
         var run = RunProgress.of(entries);
         var card = Card.of(run, cluster.endpoints().getFirst());
         var plan = run.request().plan();
         var hasRun = !run.permitted().equals(Instant.EPOCH);
-        var told = texts.describeEvents(entries);
+        var lines = texts.describeEvents(entries);
         var rows = new PhaseRows(card);
-        var times = times(entries);
+        var times = stepDurations(entries);
         var view = CardView.unabridged(card);
         return new RunPage(
                 CardHeadline.capitalize(CardHeadline.titleWithoutCluster(card)),
                 run.run().value(),
                 run.digest().brief(),
-                Link.to(run.run()),
+                SiteLink.to(run.run()),
                 cluster.name().value(),
-                Link.to(cluster.name()),
+                SiteLink.to(cluster.name()),
                 Badge.of(run),
                 run.state().isOver(),
                 run.state().isUnderWay()
@@ -90,35 +90,36 @@ record RunPage(
                 run.stepCount(),
                 run.request().asker() + ", " + Utc.day(entries.getFirst().at()),
                 hasRun && run.state().isOver() ? new RunSummary(run).describeDuration() : "",
-                facts(view, run),
-                hasRun ? List.of(Lanes.of(entries)) : List.of(),
+                buildFacts(view, run),
+                hasRun ? List.of(TimelineView.of(entries)) : List.of(),
                 PlanPhase.of(plan).stream()
-                        .map(phase -> stage(phase, plan, rows, times))
+                        .map(phase -> toPhaseSection(phase, plan, rows, times))
                         .toList(),
-                told.reversed().stream()
+                lines.reversed().stream()
                         .limit(MOST_LINES)
-                        .map(line -> logged(line, veil))
+                        .map(line -> toLogLine(line, secretMask))
                         .toList(),
-                told.size() > MOST_LINES ? Words.count(told.size() - MOST_LINES, "earlier line") : "");
+                lines.size() > MOST_LINES ? RichText.formatCount(lines.size() - MOST_LINES, "earlier line") : "");
     }
 
-    private static List<Fact> facts(CardView view, RunProgress run) {
+    private static List<Fact> buildFacts(CardView view, RunProgress run) {
         var facts = new ArrayList<Fact>();
         view.facts()
                 .forEach(row ->
-                        facts.add(new Fact(row.label(), Words.of(row.parts().getFirst()))));
+                        facts.add(new Fact(row.label(), RichText.of(row.parts().getFirst()))));
         if (run.state() == RunState.DONE) {
-            facts.add(new Fact("Left to do", Words.of(new RunSummary(run).describeRemainingWork())));
+            facts.add(new Fact("Left to do", RichText.of(new RunSummary(run).describeRemainingWork())));
         }
         return facts;
     }
 
-    private static Stage stage(PlanPhase phase, Plan plan, PhaseRows statuses, Map<Integer, Duration> times) {
+    private static PhaseSection toPhaseSection(
+            PlanPhase phase, Plan plan, PhaseRows statuses, Map<Integer, Duration> times) {
         var rows = IntStream.rangeClosed(phase.first(), phase.last())
                 .mapToObj(number -> new StepRow(
                         number,
                         plan.step(number).title(),
-                        badge(statuses.statusOfStep(number)),
+                        badgeOf(statuses.statusOfStep(number)),
                         Optional.ofNullable(times.get(number))
                                 .map(time -> String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0))
                                 .orElse(""),
@@ -128,10 +129,10 @@ record RunPage(
         var tone = Stream.of(Badge.BAD, Badge.BUSY, Badge.WARN, Badge.IDLE)
                 .filter(tones::contains)
                 .findFirst();
-        return new Stage(phase.title(), tone.orElse(Badge.GOOD), rows);
+        return new PhaseSection(phase.title(), tone.orElse(Badge.GOOD), rows);
     }
 
-    private static Badge badge(PhaseRows.StepStatus status) {
+    private static Badge badgeOf(PhaseRows.StepStatus status) {
         var tone = switch (status) {
             case DONE -> Badge.GOOD;
             case NOW, UNDOING -> Badge.BUSY;
@@ -143,27 +144,27 @@ record RunPage(
     }
 
     /// Measures each step from its last start until it was verified.
-    private static Map<Integer, Duration> times(List<RunEntry> entries) {
+    private static Map<Integer, Duration> stepDurations(List<RunEntry> entries) {
         var begun = new HashMap<Mark, Instant>();
         var times = new HashMap<Integer, Duration>();
         for (var entry : entries) {
             if (entry.event() instanceof RunEvent.Intended(var mark)) {
                 begun.put(mark, entry.at());
-            } else if (entry.event() instanceof RunEvent.Verified proof
-                    && !proof.mark().isUndo()
-                    && begun.containsKey(proof.mark())) {
-                times.put(proof.mark().step(), Duration.between(begun.get(proof.mark()), entry.at()));
+            } else if (entry.event() instanceof RunEvent.Verified verified
+                    && !verified.mark().isUndo()
+                    && begun.containsKey(verified.mark())) {
+                times.put(verified.mark().step(), Duration.between(begun.get(verified.mark()), entry.at()));
             }
         }
         return times;
     }
 
     /// Masks before it truncates, because a truncated secret might not be recognized.
-    private static Logged logged(RunTexts.Told told, Veil veil) {
-        var event = told.entry().event();
-        return new Logged(
-                Utc.clock(told.entry().at()).replace(" UTC", ""),
-                TextEscaper.truncate(veil.apply(told.line()).replace('\n', ' '), LONGEST_LINE),
+    private static LogLine toLogLine(RunFormatter.EventLine lines, SecretMask secretMask) {
+        var event = lines.entry().event();
+        return new LogLine(
+                Utc.clock(lines.entry().at()).replace(" UTC", ""),
+                TextEscaper.truncate(secretMask.apply(lines.line()).replace('\n', ' '), LONGEST_LINE),
                 event instanceof RunEvent.Heard || event instanceof RunEvent.Spilled);
     }
 }

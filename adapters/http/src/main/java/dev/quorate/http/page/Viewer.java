@@ -8,11 +8,11 @@ import java.util.Optional;
 /// The signed-in person, and the only clusters that they may see.
 record Viewer(String name, Map<ClusterName, Inventory> clusters, boolean hasSession) {
 
-    boolean sees(ClusterName cluster) {
+    boolean canSee(ClusterName cluster) {
         return clusters.containsKey(cluster);
     }
 
-    Optional<ClusterName> cluster(String name) {
+    Optional<ClusterName> findCluster(String name) {
         return clusters.keySet().stream()
                 .filter(known -> known.value().equalsIgnoreCase(name))
                 .findFirst();

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 /// The runs of a viewer's clusters, the newest first.
 ///
 /// - `newest`, `older`: links to other pages of the same search, where there are any
-record RecordPage(
+record AuditRecordPage(
         String query,
         String cluster,
-        List<Choice> states,
-        List<RunIndex.Run> runs,
+        List<StateOption> states,
+        List<RunIndex.RunRow> runs,
         boolean filtered,
         boolean unreadable,
         String newest,
@@ -34,69 +34,72 @@ record RecordPage(
     private static final List<String> COLUMNS =
             List.of("time", "run", "cluster", "state", "plan", "asked by", "approved by", "reason");
 
-    record Choice(String value, String label, boolean chosen) {}
+    record StateOption(String value, String label, boolean chosen) {}
 
     /// What was asked for. Page and export share it, so they cannot differ in what they show.
-    private record Wish(Viewer viewer, Search search, String cluster, String state) {
-        static Wish of(Viewer viewer, HttpCall call) {
-            return new Wish(
+    private record RunQuery(Viewer viewer, SearchQuery search, String cluster, String state) {
+        static RunQuery of(Viewer viewer, HttpCall call) {
+            return new RunQuery(
                     viewer,
-                    Search.of(call),
+                    SearchQuery.of(call),
                     call.query("cluster").orElse(""),
                     call.query("state").orElse(""));
         }
 
-        List<RunId> ids(RunIndex index) {
-            var named = viewer.cluster(cluster);
-            return cluster.isEmpty() || named.isPresent() ? index.ids(named) : List.of();
+        List<RunId> candidateIds(RunIndex index) {
+            var named = viewer.findCluster(cluster);
+            return cluster.isEmpty() || named.isPresent() ? index.listIds(named) : List.of();
         }
 
-        boolean fits(RunIndex.Run run) {
-            return viewer.sees(run.cluster())
+        boolean matches(RunIndex.RunRow run) {
+            return viewer.canSee(run.cluster())
                     && (state.isEmpty() || run.state().label().equals(state))
-                    && search.matches(run.searched());
+                    && search.matches(run.searchText());
         }
 
-        Link at(String path) {
-            return Link.to(path)
-                    .with("q", search.text())
-                    .with("cluster", cluster)
-                    .with("state", state);
+        SiteLink linkTo(String path) {
+            return SiteLink.to(path)
+                    .withParam("q", search.text())
+                    .withParam("cluster", cluster)
+                    .withParam("state", state);
         }
     }
 
     /// `oldest=N` limits the page to the N oldest runs. Unlike a page's number, that stays the same as runs are added.
-    static RecordPage of(RunIndex index, Viewer viewer, HttpCall call) {
-        var wish = Wish.of(viewer, call);
-        var ids = wish.ids(index);
-        var skipped = Math.max(0, ids.size() - Search.number(call, "oldest").orElse(ids.size()));
-        var found = index.find(ids.subList(skipped, ids.size()), wish::fits, PER_PAGE, TIME_TO_READ);
-        var first = wish.at(Link.RECORD);
-        return new RecordPage(
-                wish.search().text(),
-                wish.cluster(),
+    static AuditRecordPage of(RunIndex index, Viewer viewer, HttpCall call) {
+        var runQuery = RunQuery.of(viewer, call);
+        var ids = runQuery.candidateIds(index);
+        var skipped = Math.max(
+                0, ids.size() - SearchQuery.intParameter(call, "oldest").orElse(ids.size()));
+        var searchResult = index.find(ids.subList(skipped, ids.size()), runQuery::matches, PER_PAGE, TIME_TO_READ);
+        var first = runQuery.linkTo(SiteLink.RECORD);
+        return new AuditRecordPage(
+                runQuery.search().text(),
+                runQuery.cluster(),
                 Stream.of(RunState.values())
-                        .map(state -> new Choice(
-                                state.label(), label(state), state.label().equals(wish.state())))
+                        .map(state -> new StateOption(
+                                state.label(), labelOf(state), state.label().equals(runQuery.state())))
                         .toList(),
-                found.runs(),
-                !first.toString().equals(Link.RECORD),
-                found.unreadable(),
+                searchResult.runs(),
+                !first.toString().equals(SiteLink.RECORD),
+                searchResult.unreadable(),
                 skipped == 0 ? "" : first.toString(),
-                found.left() == 0 ? "" : first.with("oldest", found.left()).toString(),
-                wish.at(CSV).toString());
+                searchResult.left() == 0
+                        ? ""
+                        : first.withParam("oldest", searchResult.left()).toString(),
+                runQuery.linkTo(CSV).toString());
     }
 
-    private static String label(RunState state) {
+    private static String labelOf(RunState state) {
         return CardHeadline.stateLabel(state)
                 + (state == RunState.FAILED ? " or aborted" : state == RunState.DENIED ? " or withdrawn" : "");
     }
 
     /// Every run of the search. Empty if the time was too short for that; the next try begins where this one ended.
-    static Optional<String> csv(RunIndex index, Viewer viewer, HttpCall call) {
-        var wish = Wish.of(viewer, call);
-        var found = index.find(wish.ids(index), wish::fits, Integer.MAX_VALUE, TIME_TO_READ);
-        var rows = found.runs().stream()
+    static Optional<String> toCsv(RunIndex index, Viewer viewer, HttpCall call) {
+        var runQuery = RunQuery.of(viewer, call);
+        var searchResult = index.find(runQuery.candidateIds(index), runQuery::matches, Integer.MAX_VALUE, TIME_TO_READ);
+        var rows = searchResult.runs().stream()
                 .map(run -> List.of(
                         run.at().toString(),
                         run.id().value(),
@@ -106,15 +109,17 @@ record RecordPage(
                         run.asker(),
                         run.approvers(),
                         run.reason()));
-        return found.left() > 0
+        return searchResult.left() > 0
                 ? Optional.empty()
                 : Optional.of(Stream.concat(Stream.of(COLUMNS), rows)
-                        .map(row -> row.stream().map(RecordPage::cell).collect(Collectors.joining(",", "", "\r\n")))
+                        .map(row -> row.stream()
+                                .map(AuditRecordPage::escapeCsvCell)
+                                .collect(Collectors.joining(",", "", "\r\n")))
                         .collect(Collectors.joining()));
     }
 
     /// A spreadsheet would run a cell that begins like a formula. Some also begin a new cell after a semicolon.
-    private static String cell(String text) {
+    private static String escapeCsvCell(String text) {
         return '"'
                 + TextEscaper.escapeLine(text)
                         .replaceAll("(^|;)(?=[\\s\"]*[=+@-])", "$1'")

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// An address on our own site. Parameters without a value are left out.
-record Link(String path, Map<String, String> parameters) {
+record SiteLink(String path, Map<String, String> parameters) {
 
     static final String CLUSTERS = WebPageAddress.CLUSTERS;
     static final String RECORD = "/record";
 
-    Link {
+    SiteLink {
         parameters = Map.copyOf(parameters);
     }
 
-    static Link to(String path) {
-        return new Link(path, Map.of());
+    static SiteLink to(String path) {
+        return new SiteLink(path, Map.of());
     }
 
     static String to(ClusterName cluster) {
@@ -31,10 +31,10 @@ record Link(String path, Map<String, String> parameters) {
         return WebPageAddress.RUNS + run;
     }
 
-    Link with(String name, Object value) {
+    SiteLink withParam(String name, Object value) {
         var more = new HashMap<>(parameters);
         more.put(name, value.toString());
-        return new Link(path, more);
+        return new SiteLink(path, more);
     }
 
     @Override

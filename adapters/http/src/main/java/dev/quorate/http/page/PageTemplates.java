@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /// Fills the templates beside this class. Every value is masked and escaped here, so no page can forget it.
-final class Templates {
+final class PageTemplates {
 
     private static final List<String> PAGES =
             List.of("overview", "cluster", "run", "quiet", "record", "login", "message");
@@ -26,39 +26,39 @@ final class Templates {
                     + " frame-ancestors 'none'";
 
     private final Map<String, Template> compiled;
-    private final String style = resource("style.css");
+    private final String style = readResource("style.css");
     private final String styleVersion = Fingerprint.sha256(style).substring(0, 8);
-    private final String icon = resource("icon.svg");
+    private final String icon = readResource("icon.svg");
 
-    Templates(Veil veil) {
+    PageTemplates(SecretMask secretMask) {
         var compiler = Mustache.compiler()
                 .emptyStringIsFalse(true)
-                .withEscaper(text -> Escapers.HTML.escape(TextEscaper.escapeForChat(veil.apply(text))));
+                .withEscaper(text -> Escapers.HTML.escape(TextEscaper.escapeForChat(secretMask.apply(text))));
         compiled = PAGES.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         page -> page,
-                        page -> compiler.withLoader(
-                                        part -> new StringReader(resource((part.equals("page") ? page : part) + ".html")
+                        page -> compiler.withLoader(part ->
+                                        new StringReader(readResource((part.equals("page") ? page : part) + ".html")
                                                 .strip()))
-                                .compile(resource("frame.html"))));
+                                .compile(readResource("frame.html"))));
     }
 
-    HttpReply render(int status, String template, Frame frame, Object page) {
+    HttpReply render(int status, String template, PageFrame frame, Object page) {
         var html = Objects.requireNonNull(compiled.get(template))
                 .execute(Map.of("frame", frame, "page", page, "styleVersion", styleVersion));
         return HttpReply.of(status, "text/html", html).withHeader("Content-Security-Policy", POLICY);
     }
 
     /// What browsers may keep. It is the same for everybody.
-    Routes files() {
+    Routes staticFileRoutes() {
         var kept = "max-age=86400";
         return Routes.NONE
                 .get("/style.css", _ -> HttpReply.of(200, "text/css", style).withHeader("Cache-Control", kept))
                 .get("/icon.svg", _ -> HttpReply.of(200, "image/svg+xml", icon).withHeader("Cache-Control", kept));
     }
 
-    private static String resource(String name) {
-        try (var file = Objects.requireNonNull(Templates.class.getResourceAsStream(name), name)) {
+    private static String readResource(String name) {
+        try (var file = Objects.requireNonNull(PageTemplates.class.getResourceAsStream(name), name)) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -10,29 +10,30 @@ import java.time.Instant;
 /// - `person`: empty before signing in
 /// - `refresh`: the seconds until the browser loads the page again; empty if it does not
 /// - `pause`, `resume`: the link that stops or restarts that, where there is one
-record Frame(String title, String person, boolean hasSession, String at, String refresh, String pause, String resume) {
+record PageFrame(
+        String title, String person, boolean hasSession, String at, String refresh, String pause, String resume) {
 
     private static final String PAUSED = "paused";
 
-    static Frame outside(String title) {
-        return new Frame(title, "", false, "", "", "", "");
+    static PageFrame signedOut(String title) {
+        return new PageFrame(title, "", false, "", "", "", "");
     }
 
-    static Frame of(String title, Viewer viewer, Instant now) {
-        return new Frame(title, viewer.name(), viewer.hasSession(), Utc.clock(now), "", "", "");
+    static PageFrame of(String title, Viewer viewer, Instant now) {
+        return new PageFrame(title, viewer.name(), viewer.hasSession(), Utc.clock(now), "", "", "");
     }
 
     /// A refresh moves the keyboard's focus and interrupts a screen reader, so it can always be paused.
-    Frame live(Duration every, Link self, HttpCall call) {
+    PageFrame withAutoRefresh(Duration every, SiteLink self, HttpCall call) {
         return call.query(PAUSED).isPresent()
-                ? new Frame(title, person, hasSession, at, "", "", self.toString())
-                : new Frame(
+                ? new PageFrame(title, person, hasSession, at, "", "", self.toString())
+                : new PageFrame(
                         title,
                         person,
                         hasSession,
                         at,
                         String.valueOf(every.toSeconds()),
-                        self.with(PAUSED, 1).toString(),
+                        self.withParam(PAUSED, 1).toString(),
                         "");
     }
 }

@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// What somebody typed into a search field. Every word must occur, in any case.
-record Search(String text) {
+record SearchQuery(String text) {
 
     private static final int LONGEST = 200;
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
-    static Search of(HttpCall call) {
+    static SearchQuery of(HttpCall call) {
         var text = call.query("q").orElse("").strip();
-        return new Search(text.substring(0, Math.min(LONGEST, text.length())));
+        return new SearchQuery(text.substring(0, Math.min(LONGEST, text.length())));
     }
 
-    static Optional<Integer> number(HttpCall call, String name) {
+    static Optional<Integer> intParameter(HttpCall call, String name) {
         return call.query(name).filter(digits -> digits.matches("[0-9]{1,9}")).map(Integer::valueOf);
     }
 

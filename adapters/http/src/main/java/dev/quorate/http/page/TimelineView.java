@@ -9,7 +9,7 @@ import java.util.Locale;
 /// Bars over time, for the template `lanes`. Positions are percentages, so the bars stretch and their words do not.
 ///
 /// - `description`: the same for a screen reader
-record Lanes(List<Track> tracks, List<Tick> ticks, String description) {
+record TimelineView(List<Track> tracks, List<Tick> ticks, String description) {
 
     /// The letters that fit into a whole bar: on a phone, and from the width at which the style sheet shows `wide`.
     private static final int NARROW = 42;
@@ -24,15 +24,15 @@ record Lanes(List<Track> tracks, List<Tick> ticks, String description) {
         /// `from` and `to` are shares of the whole, from 0 to 1.
         static Bar of(double from, double to, String tone, List<String> labels) {
             return new Bar(
-                    percent(from),
-                    percent(to - from),
+                    toPercent(from),
+                    toPercent(to - from),
                     tone,
                     labels.getFirst(),
-                    fitting(labels, (to - from) * NARROW),
-                    fitting(labels, (to - from) * WIDE));
+                    firstFittingLabel(labels, (to - from) * NARROW),
+                    firstFittingLabel(labels, (to - from) * WIDE));
         }
 
-        private static String fitting(List<String> labels, double letters) {
+        private static String firstFittingLabel(List<String> labels, double letters) {
             return labels.stream()
                     .filter(label -> label.length() + 0.5 <= letters)
                     .findFirst()
@@ -43,14 +43,14 @@ record Lanes(List<Track> tracks, List<Tick> ticks, String description) {
     /// `anchor` is SVG's `text-anchor`.
     record Tick(String x, String label, String anchor) {
         static Tick of(double at, String label) {
-            return new Tick(percent(at), label, at <= 0 ? "start" : at >= 1 ? "end" : "middle");
+            return new Tick(toPercent(at), label, at <= 0 ? "start" : at >= 1 ? "end" : "middle");
         }
     }
 
     /// The lanes of the picture that a chat gets at the end of a run.
-    static Lanes of(List<RunEntry> run) {
+    static TimelineView of(List<RunEntry> run) {
         var timelineLayout = QuorumPicture.sketch(run);
-        return new Lanes(
+        return new TimelineView(
                 timelineLayout.lanes().stream()
                         .map(lane -> new Track(
                                 lane.name(),
@@ -58,7 +58,7 @@ record Lanes(List<Track> tracks, List<Tick> ticks, String description) {
                                         .map(one -> Bar.of(
                                                 timelineLayout.fractionAt(one.from()),
                                                 timelineLayout.fractionAt(one.to()),
-                                                tone(one.paint()),
+                                                toneOf(one.paint()),
                                                 one.labels()))
                                         .toList()))
                         .toList(),
@@ -68,7 +68,7 @@ record Lanes(List<Track> tracks, List<Tick> ticks, String description) {
                 timelineLayout.altText());
     }
 
-    private static String tone(FillStyle fillStyle) {
+    private static String toneOf(FillStyle fillStyle) {
         return switch (fillStyle) {
             case GOOD -> Badge.GOOD;
             case WARNING, CHECKERED -> Badge.WARN;
@@ -78,7 +78,7 @@ record Lanes(List<Track> tracks, List<Tick> ticks, String description) {
         };
     }
 
-    private static String percent(double share) {
+    private static String toPercent(double share) {
         return String.format(Locale.ROOT, "%.2f%%", 100 * Math.clamp(share, 0, 1));
     }
 }

@@ -16,21 +16,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Authenticates requests, and turns a sign-in link into a session.
-final class Gate implements SignInLinks {
+final class PageAuthenticator implements SignInLinks {
 
     static final String LOGIN = "/login";
     static final String TICKET = "ticket";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PageAuthenticator.class);
     private static final Pattern OWN_PAGE = Pattern.compile("/(runs|clusters)/[\\w.-]{1,253}");
 
-    private final Site.Settings settings;
-    private final Sessions sessions;
+    private final WebSite.Settings settings;
+    private final PageSessions sessions;
     private final boolean isSecure;
     private final String sessionCookie;
-    private final String wishCookie;
+    private final String targetCookie;
 
-    Gate(Site.Settings settings, Sessions sessions) {
+    PageAuthenticator(WebSite.Settings settings, PageSessions sessions) {
         this.settings = settings;
         this.sessions = sessions;
         var address = URI.create(settings.address().base());
@@ -38,66 +38,66 @@ final class Gate implements SignInLinks {
         // Browsers share a host's cookies among its ports, and two bots may listen on one loopback.
         sessionCookie =
                 (isSecure ? "__Host-quorate" : "quorate") + (address.getPort() < 0 ? "" : "-" + address.getPort());
-        wishCookie = sessionCookie + "-wish";
-        sessions.keepOnly(settings.people());
+        targetCookie = sessionCookie + "-wish";
+        sessions.revokeUnknown(settings.people());
     }
 
     @Override
     public String createLink(People.Account account, String room) {
         var person = settings.people().findByAccount(account).orElseThrow().name();
         return settings.address().base() + LOGIN + "?" + TICKET + "="
-                + sessions.ticket(person, new Sessions.Grant(account, room));
+                + sessions.issueTicket(person, new PageSessions.Grant(account, room));
     }
 
     /// A login by the proxy takes precedence over any session cookie that the browser still has.
-    Optional<Viewer> viewer(HttpCall call) {
+    Optional<Viewer> authenticate(HttpCall call) {
         var login = proxyLogin(call);
         if (login.isPresent()) {
             var proxy = settings.proxy().orElseThrow();
-            return proxy.person(login.get(), settings.people())
-                    .map(person -> viewer(person.name(), proxy.roomsOf(person), false));
+            return proxy.findPerson(login.get(), settings.people())
+                    .map(person -> buildViewer(person.name(), proxy.roomsOf(person), false));
         }
-        return session(call)
-                .flatMap(sessions::use)
-                .map(pass -> viewer(
+        return sessionSecret(call)
+                .flatMap(sessions::touchSession)
+                .map(pass -> buildViewer(
                         pass.person(),
-                        pass.grants().stream().map(Sessions.Grant::room).collect(Collectors.toSet()),
+                        pass.grants().stream().map(PageSessions.Grant::room).collect(Collectors.toSet()),
                         true));
     }
 
     Optional<String> proxyLogin(HttpCall call) {
-        return settings.proxy().flatMap(proxy -> proxy.login(call));
+        return settings.proxy().flatMap(proxy -> proxy.readLogin(call));
     }
 
     /// Returns whose link this is, without using it up. Link previews get no further than this.
     Optional<String> holderOf(String ticket) {
-        return sessions.holderOf(ticket).map(Sessions.Pass::person);
+        return sessions.holderOf(ticket).map(PageSessions.Login::person);
     }
 
     /// Empty if the link is unknown, used or too old.
     Optional<HttpReply> signIn(HttpCall call, String ticket) {
         var person = holderOf(ticket);
-        return sessions.redeem(ticket, session(call)).map(secret -> {
+        return sessions.redeem(ticket, sessionSecret(call)).map(secret -> {
             LOG.info(
                     "{} signed in to the page from {}",
                     person.orElse(""),
                     call.peer().getHostAddress());
-            var wish = call.cookies(wishCookie).stream()
+            var target = call.cookies(targetCookie).stream()
                     .filter(OWN_PAGE.asMatchPredicate())
                     .findFirst();
-            return withCookie(HttpReply.seeOther(wish.orElse("/")), sessionCookie, secret, Sessions.LONGEST);
+            return withCookie(HttpReply.seeOther(target.orElse("/")), sessionCookie, secret, PageSessions.LONGEST);
         });
     }
 
     HttpReply signOut(HttpCall call) {
-        session(call).ifPresent(sessions::end);
+        sessionSecret(call).ifPresent(sessions::end);
         return withCookie(HttpReply.seeOther("/"), sessionCookie, "", Duration.ZERO);
     }
 
     /// Lets the next sign-in lead to the page that was asked for, such as a card's run.
-    HttpReply remembering(HttpCall call, HttpReply refusal) {
+    HttpReply rememberTarget(HttpCall call, HttpReply refusal) {
         return OWN_PAGE.matcher(call.path()).matches()
-                ? withCookie(refusal, wishCookie, call.path(), SignInLinks.VALID)
+                ? withCookie(refusal, targetCookie, call.path(), SignInLinks.VALID)
                 : refusal;
     }
 
@@ -106,11 +106,11 @@ final class Gate implements SignInLinks {
         return call.header("Sec-Fetch-Site").map("same-origin"::equals).orElse(true);
     }
 
-    private Optional<String> session(HttpCall call) {
+    private Optional<String> sessionSecret(HttpCall call) {
         return call.cookies(sessionCookie).stream().findFirst();
     }
 
-    private Viewer viewer(String name, Set<String> rooms, boolean hasSession) {
+    private Viewer buildViewer(String name, Set<String> rooms, boolean hasSession) {
         return new Viewer(
                 name,
                 settings.clusters().stream()

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// What the watch remembers of a cluster: who was up and who led, a chart for each figure, and what changed.
 ///
 /// - `lanes`: one, or none before the first reading
-record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
+record ClusterHistoryView(List<TimelineView> lanes, List<Chart> charts, List<Event> events) {
 
     private static final int MOST_EVENTS = 8;
 
@@ -28,33 +28,33 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
 
     record Event(String at, String text) {}
 
-    static History of(Past past, Instant now) {
-        var recent = courses(past, Past.Course::recent);
+    static ClusterHistoryView of(Past past, Instant now) {
+        var recent = pointsByMember(past, Past.Course::recent);
         var charts = Stream.of(
                 Chart.of("Time to answer", recent, Past.Point::answerMillis, Chart.Unit.MILLIS, now),
                 Chart.of("fsync, 99th percentile", recent, Past.Point::fsyncMillis, Chart.Unit.MILLIS, now),
                 Chart.of(
                         "Database size",
-                        courses(past, History::sizes),
+                        pointsByMember(past, ClusterHistoryView::sizePoints),
                         point -> point.dbBytes() > 0 ? point.dbBytes() : Past.Point.NOT_READ,
                         Chart.Unit.BYTES,
                         now));
-        return new History(
-                Chart.Window.of(recent, now).map(window -> lanes(recent, window)).stream()
+        return new ClusterHistoryView(
+                Chart.TimeWindow.of(recent, now).map(window -> buildTimeline(recent, window)).stream()
                         .toList(),
                 charts.flatMap(Optional::stream).toList(),
                 past.events().reversed().stream()
                         .limit(MOST_EVENTS)
-                        .map(event -> new Event(when(event.at(), now), event.text()))
+                        .map(event -> new Event(formatTime(event.at(), now), event.text()))
                         .toList());
     }
 
-    private static String when(Instant at, Instant now) {
+    private static String formatTime(Instant at, Instant now) {
         return at.plus(Duration.ofHours(20)).isBefore(now) ? Utc.day(at) : Utc.clock(at);
     }
 
     /// The few old points, then the many recent ones.
-    private static List<Past.Point> sizes(Past.Course course) {
+    private static List<Past.Point> sizePoints(Past.Course course) {
         var recentFrom = course.recent().isEmpty()
                 ? Long.MAX_VALUE
                 : course.recent().getFirst().second();
@@ -63,22 +63,22 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
                 .toList();
     }
 
-    private static SortedMap<String, List<Past.Point>> courses(
+    private static SortedMap<String, List<Past.Point>> pointsByMember(
             Past past, Function<Past.Course, List<Past.Point>> points) {
         var courses = new TreeMap<String, List<Past.Point>>();
         past.members().forEach((host, course) -> courses.put(host.value(), points.apply(course)));
         return courses;
     }
 
-    private static Lanes lanes(SortedMap<String, List<Past.Point>> members, Chart.Window window) {
+    private static TimelineView buildTimeline(SortedMap<String, List<Past.Point>> members, Chart.TimeWindow window) {
         var description = members.entrySet().stream()
                 .map(member -> member.getKey() + " was up in "
                         + member.getValue().stream().filter(Past.Point::up).count() + " of "
-                        + Words.count(member.getValue().size(), "reading") + ".")
+                        + RichText.formatCount(member.getValue().size(), "reading") + ".")
                 .collect(Collectors.joining(" "));
-        return new Lanes(
+        return new TimelineView(
                 members.entrySet().stream()
-                        .map(member -> new Lanes.Track(member.getKey(), bars(member.getValue(), window)))
+                        .map(member -> new TimelineView.Track(member.getKey(), buildBars(member.getValue(), window)))
                         .toList(),
                 window.ticks(),
                 description);
@@ -86,27 +86,27 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
 
     /// A reading holds until the next, unless no bot was watching in between.
     /// Outages are drawn last, since they may be widened over their neighbors.
-    private static List<Lanes.Bar> bars(List<Past.Point> points, Chart.Window window) {
-        var up = new ArrayList<Lanes.Bar>();
-        var down = new ArrayList<Lanes.Bar>();
+    private static List<TimelineView.Bar> buildBars(List<Past.Point> points, Chart.TimeWindow window) {
+        var up = new ArrayList<TimelineView.Bar>();
+        var down = new ArrayList<TimelineView.Bar>();
         var from = 0;
         for (var to = 1; to <= points.size(); to++) {
             var first = points.get(from);
             var last = points.get(to - 1).second();
             var isGap = to < points.size() && points.get(to).second() - last > LONGEST_GAP_SECONDS;
-            if (to == points.size() || isGap || !word(points.get(to)).equals(word(first))) {
-                var begin = window.share(first.second());
+            if (to == points.size() || isGap || !stateLabel(points.get(to)).equals(stateLabel(first))) {
+                var begin = window.fractionAt(first.second());
                 var end = to == points.size()
                         ? 1
-                        : window.share(isGap ? last : points.get(to).second());
+                        : window.fractionAt(isGap ? last : points.get(to).second());
                 // The first stretch began before the history did.
                 var labels = from == 0
-                        ? List.of(word(first))
-                        : List.of(word(first) + " from " + Utc.clock(first.at()), word(first));
+                        ? List.of(stateLabel(first))
+                        : List.of(stateLabel(first) + " from " + Utc.clock(first.at()), stateLabel(first));
                 if (first.up()) {
-                    up.add(Lanes.Bar.of(begin, end, first.leader() ? "lead" : Badge.GOOD, labels));
+                    up.add(TimelineView.Bar.of(begin, end, first.leader() ? "lead" : Badge.GOOD, labels));
                 } else {
-                    down.add(Lanes.Bar.of(Math.min(begin, end - NARROWEST), end, Badge.BAD, labels));
+                    down.add(TimelineView.Bar.of(Math.min(begin, end - NARROWEST), end, Badge.BAD, labels));
                 }
                 from = to;
             }
@@ -116,7 +116,7 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
     }
 
     /// Says "no answer", not "down": a member that rejects the bot, or defragments, has no reading either.
-    private static String word(Past.Point point) {
+    private static String stateLabel(Past.Point point) {
         return !point.up() ? "no answer" : point.leader() ? "leader" : "up";
     }
 }

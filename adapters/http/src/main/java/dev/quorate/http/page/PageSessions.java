@@ -19,7 +19,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /// The links that were given out, and the sessions that they became. They survive a reload and end with the process.
-public final class Sessions {
+public final class PageSessions {
 
     static final Duration LONGEST = Duration.ofDays(7);
     static final Duration LONGEST_IDLE = Duration.ofHours(12);
@@ -32,8 +32,8 @@ public final class Sessions {
     /// This account asked in this room.
     record Grant(Account account, String room) {}
 
-    record Pass(String person, Set<Grant> grants, Instant ends, Instant used) {
-        private boolean isOver(Instant now) {
+    record Login(String person, Set<Grant> grants, Instant ends, Instant used) {
+        private boolean isExpired(Instant now) {
             return !now.isBefore(ends) || !now.isBefore(used.plus(LONGEST_IDLE));
         }
     }
@@ -42,50 +42,50 @@ public final class Sessions {
     private final SecureRandom random = new SecureRandom();
 
     // Both are keyed by the secret's hash, so that the time of a lookup tells nothing about a secret.
-    private final SequencedMap<String, Pass> tickets = new LinkedHashMap<>();
-    private final SequencedMap<String, Pass> sessions = new LinkedHashMap<>();
+    private final SequencedMap<String, Login> tickets = new LinkedHashMap<>();
+    private final SequencedMap<String, Login> sessions = new LinkedHashMap<>();
 
-    public Sessions(Clock clock) {
+    public PageSessions(Clock clock) {
         this.clock = clock;
     }
 
     /// Returns the secret of a new link.
-    synchronized String ticket(String person, Grant grant) {
+    synchronized String issueTicket(String person, Grant grant) {
         var now = clock.now();
-        return keep(tickets, new Pass(person, Set.of(grant), now.plus(SignInLinks.VALID), now));
+        return storeWithNewSecret(tickets, new Login(person, Set.of(grant), now.plus(SignInLinks.VALID), now));
     }
 
     /// Does not use the ticket up.
-    synchronized Optional<Pass> holderOf(String ticket) {
-        return valid(tickets, ticket);
+    synchronized Optional<Login> holderOf(String ticket) {
+        return findValid(tickets, ticket);
     }
 
     /// Uses the ticket up, and returns the secret of a new session. It replaces the browser's session. If that was the
     /// same person's, its rooms are kept, and so is its end: asking in one room does not prolong another.
     synchronized Optional<String> redeem(String ticket, Optional<String> session) {
-        return valid(tickets, ticket).map(fresh -> {
+        return findValid(tickets, ticket).map(fresh -> {
             tickets.remove(hash(ticket));
-            var earlier = session.flatMap(secret -> valid(sessions, secret))
+            var earlier = session.flatMap(secret -> findValid(sessions, secret))
                     .filter(old -> old.person().equals(fresh.person())
                             && !fresh.grants().containsAll(old.grants()));
             session.ifPresent(this::end);
             var grants = new HashSet<>(fresh.grants());
             earlier.ifPresent(old -> grants.addAll(old.grants()));
             var now = clock.now();
-            return keep(
+            return storeWithNewSecret(
                     sessions,
-                    new Pass(
+                    new Login(
                             fresh.person(),
                             Set.copyOf(grants),
-                            earlier.map(Pass::ends).orElse(now.plus(LONGEST)),
+                            earlier.map(Login::ends).orElse(now.plus(LONGEST)),
                             now));
         });
     }
 
-    synchronized Optional<Pass> use(String session) {
-        var found = valid(sessions, session);
-        found.ifPresent(pass ->
-                sessions.putLast(hash(session), new Pass(pass.person(), pass.grants(), pass.ends(), clock.now())));
+    synchronized Optional<Login> touchSession(String session) {
+        var found = findValid(sessions, session);
+        found.ifPresent(login ->
+                sessions.putLast(hash(session), new Login(login.person(), login.grants(), login.ends(), clock.now())));
         return found;
     }
 
@@ -94,24 +94,24 @@ public final class Sessions {
     }
 
     /// Ends every link and session with an account that is not its person's any more.
-    synchronized void keepOnly(People people) {
+    synchronized void revokeUnknown(People people) {
         for (var passes : List.of(tickets, sessions)) {
             passes.values()
-                    .removeIf(pass -> !pass.grants().stream()
+                    .removeIf(login -> !login.grants().stream()
                             .allMatch(grant -> people.findByAccount(grant.account())
                                     .map(Person::name)
-                                    .equals(Optional.of(pass.person()))));
+                                    .equals(Optional.of(login.person()))));
         }
     }
 
-    private Optional<Pass> valid(Map<String, Pass> passes, String secret) {
-        return Optional.ofNullable(passes.get(hash(secret))).filter(pass -> !pass.isOver(clock.now()));
+    private Optional<Login> findValid(Map<String, Login> passes, String secret) {
+        return Optional.ofNullable(passes.get(hash(secret))).filter(login -> !login.isExpired(clock.now()));
     }
 
-    private String keep(SequencedMap<String, Pass> passes, Pass pass) {
-        passes.values().removeIf(old -> old.isOver(clock.now()));
+    private String storeWithNewSecret(SequencedMap<String, Login> passes, Login login) {
+        passes.values().removeIf(old -> old.isExpired(clock.now()));
         var own = passes.entrySet().stream()
-                .filter(entry -> entry.getValue().person().equals(pass.person()))
+                .filter(entry -> entry.getValue().person().equals(login.person()))
                 .map(Map.Entry::getKey)
                 .toList();
         if (own.size() >= MOST_PER_PERSON) {
@@ -120,7 +120,7 @@ public final class Sessions {
         var bytes = new byte[SECRET_BYTES];
         random.nextBytes(bytes);
         var secret = HexFormat.of().formatHex(bytes);
-        passes.put(hash(secret), pass);
+        passes.put(hash(secret), login);
         return secret;
     }
 

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /// Masks secrets and units' environments in a text. The audit record keeps what etcd logs at its start and what
 /// people type, and the page may be on a shared display.
-record Veil(Redactor redaction) implements UnaryOperator<String> {
+record SecretMask(Redactor redaction) implements UnaryOperator<String> {
 
     /// `NAME=`, but not the `CN=` of a certificate, and etcd's JSON for the same. Nothing marks the end of a value, so
     /// the rest of the line goes with it.

@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.Locale;
 
 /// A line whose commands and stressed parts are marked, for the template `words`.
-record Words(List<Part> parts) {
+record RichText(List<Part> parts) {
 
     record Part(String text, boolean code, boolean bold) {}
 
     /// Takes what stands between backticks as a command.
-    static Words of(String text) {
+    static RichText of(String text) {
         return of(Line.of("").andWithBackticks(text.replace('\n', ' ')));
     }
 
     /// Leaves out the symbols of a chat, because the page draws its own.
-    static Words of(Line line) {
-        var veiled = Veil.withoutVariables(line.toPlainText());
-        return new Words((veiled.equals(line.toPlainText()) ? line : Line.of(veiled))
+    static RichText of(Line line) {
+        var masked = SecretMask.withoutVariables(line.toPlainText());
+        return new RichText((masked.equals(line.toPlainText()) ? line : Line.of(masked))
                 .spans().stream()
                         .map(span -> new Part(
                                 CardSymbols.toAscii(span.text()),
@@ -30,11 +30,11 @@ record Words(List<Part> parts) {
                         .toList());
     }
 
-    static String count(long count, String thing) {
+    static String formatCount(long count, String thing) {
         return String.format(Locale.ROOT, "%,d %s", count, Amounts.plural(count, thing, thing + "s"));
     }
 
-    static String span(Instant from, Instant to) {
+    static String formatSpan(Instant from, Instant to) {
         return Amounts.roughly(Duration.between(from, to));
     }
 }

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// A run in the words of `quorate record`. `run` holds all events of one run.
-public interface RunTexts {
+public interface RunFormatter {
 
     /// One line about an event.
-    record Told(RunEntry entry, String line) {}
+    record EventLine(RunEntry entry, String line) {}
 
-    List<Told> describeEvents(List<RunEntry> run);
+    List<EventLine> describeEvents(List<RunEntry> run);
 
     /// Masks every text from people, plans and hosts with the given function.
-    String toMarkdown(List<RunEntry> run, UnaryOperator<String> veil);
+    String toMarkdown(List<RunEntry> run, UnaryOperator<String> mask);
 
     /// The same as one page that needs no server.
-    String toHtml(List<RunEntry> run, UnaryOperator<String> veil);
+    String toHtml(List<RunEntry> run, UnaryOperator<String> mask);
 }
