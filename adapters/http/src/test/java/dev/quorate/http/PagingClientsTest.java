@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Pager;
-import dev.quorate.http.paging.Alertmanager;
+import dev.quorate.http.paging.AlertmanagerClient;
 import dev.quorate.http.paging.HeartbeatUrl;
 import dev.quorate.http.paging.WebClient;
 import java.io.IOException;
@@ -71,8 +71,8 @@ final class PagingClientsTest {
         server.stop(0);
     }
 
-    private Alertmanager at(String path, String login) {
-        return new Alertmanager(client, URI.create(base + path), Optional.of(() -> login), Map.of("team", "db"));
+    private AlertmanagerClient at(String path, String login) {
+        return new AlertmanagerClient(client, URI.create(base + path), Optional.of(() -> login), Map.of("team", "db"));
     }
 
     @ParameterizedTest
@@ -119,7 +119,7 @@ final class PagingClientsTest {
             call.getResponseBody().flush();
         };
         try (var hasty = new WebClient(Network.ofJava(), Duration.ofSeconds(1))) {
-            var alertmanager = new Alertmanager(hasty, URI.create(base), Optional.empty(), Map.of());
+            var alertmanager = new AlertmanagerClient(hasty, URI.create(base), Optional.empty(), Map.of());
             assertThatThrownBy(() -> alertmanager.send(List.of())).hasMessage(base + " gives no answer within 1 s");
         }
     }
@@ -139,7 +139,7 @@ final class PagingClientsTest {
     @Test
     void trying_the_heartbeat_out_sends_none() throws Exception {
         var heartbeat = new HeartbeatUrl(client, () -> base + "/ping?id=7", Duration.ofMinutes(1));
-        assertThat(heartbeat.tryOut()).isEqualTo(base);
+        assertThat(heartbeat.testConnection()).isEqualTo(base);
         heartbeat.sendHeartbeat();
         assertThat(requests).extracting(Request::line).containsExactly("GET /ping?id=7");
     }

@@ -3,7 +3,7 @@ package dev.quorate.deploy.check;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.wiring.PagingWiring;
-import dev.quorate.http.paging.Alertmanager;
+import dev.quorate.http.paging.AlertmanagerClient;
 import dev.quorate.http.paging.HeartbeatUrl;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class PagingCheck implements AutoCloseable {
         return checks;
     }
 
-    private static CheckLine checkAlertmanager(Alertmanager alertmanager) throws InterruptedException {
+    private static CheckLine checkAlertmanager(AlertmanagerClient alertmanager) throws InterruptedException {
         try {
             alertmanager.send(List.of());
             return CheckLine.ok("alertmanager: " + alertmanager.server() + " takes alerts; I sent an empty list");
@@ -43,7 +43,7 @@ final class PagingCheck implements AutoCloseable {
 
     private static CheckLine checkHeartbeat(HeartbeatUrl heartbeat) {
         try {
-            return CheckLine.ok("heartbeat: " + heartbeat.tryOut() + " takes connections; I sent no heartbeat");
+            return CheckLine.ok("heartbeat: " + heartbeat.testConnection() + " takes connections; I sent no heartbeat");
         } catch (ConnectionBlocked e) {
             return CheckLine.fail("heartbeat: " + e.getMessage(), e.advice());
         } catch (IOException e) {

@@ -5,9 +5,9 @@ import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.deploy.config.PagingSettings;
-import dev.quorate.http.paging.Alertmanager;
+import dev.quorate.http.paging.AlertmanagerClient;
 import dev.quorate.http.paging.HeartbeatUrl;
-import dev.quorate.http.paging.Secret;
+import dev.quorate.http.paging.SecretSource;
 import dev.quorate.http.paging.WebClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.Optional;
 /// The clients for the configured Alertmanagers and the heartbeat. They connect only when they are used.
 public final class PagingWiring implements AutoCloseable {
     private final List<WebClient> clients = new ArrayList<>();
-    private final List<Alertmanager> alertmanagers = new ArrayList<>();
+    private final List<AlertmanagerClient> alertmanagers = new ArrayList<>();
     private final Optional<HeartbeatUrl> heartbeat;
 
     /// Throws if the environment's proxy or authorities cannot be used.
@@ -28,8 +28,8 @@ public final class PagingWiring implements AutoCloseable {
             var all = settings.alertmanagers().get();
             var client = createClient(all.caFile());
             all.urls()
-                    .forEach(url ->
-                            alertmanagers.add(new Alertmanager(client, url, authorizationHeader(all), all.labels())));
+                    .forEach(url -> alertmanagers.add(
+                            new AlertmanagerClient(client, url, authorizationHeader(all), all.labels())));
         }
         heartbeat = settings.heartbeat().isEmpty()
                 ? Optional.empty()
@@ -38,7 +38,7 @@ public final class PagingWiring implements AutoCloseable {
 
     private HeartbeatUrl createHeartbeat(PagingSettings.Heartbeat settings) throws ConnectionBlocked {
         var url = settings.urlFile()
-                .<Secret>map(file -> () -> file.readAs(text -> text))
+                .<SecretSource>map(file -> () -> file.readAs(text -> text))
                 .orElse(() -> settings.url().orElseThrow().toString());
         return new HeartbeatUrl(createClient(settings.caFile()), url, settings.every());
     }
@@ -49,7 +49,7 @@ public final class PagingWiring implements AutoCloseable {
         return client;
     }
 
-    private static Optional<Secret> authorizationHeader(PagingSettings.Alertmanagers settings) {
+    private static Optional<SecretSource> authorizationHeader(PagingSettings.Alertmanagers settings) {
         return settings.secret()
                 .map(file -> () -> file.readAs(secret -> settings.username()
                         .map(name -> "Basic "
@@ -58,7 +58,7 @@ public final class PagingWiring implements AutoCloseable {
                         .orElse("Bearer " + secret)));
     }
 
-    public List<Alertmanager> alertmanagers() {
+    public List<AlertmanagerClient> alertmanagers() {
         return List.copyOf(alertmanagers);
     }
 

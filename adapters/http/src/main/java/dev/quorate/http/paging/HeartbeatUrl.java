@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// A dead man's switch that takes a GET of its URL as the heartbeat.
-public record HeartbeatUrl(WebClient client, Secret url, Duration interval) implements DeadMansSwitch {
+public record HeartbeatUrl(WebClient client, SecretSource url, Duration interval) implements DeadMansSwitch {
 
     /// Empty unless the text is an `http` or `https` URL without a login.
     public static Optional<URI> parse(String text) {
@@ -25,17 +25,17 @@ public record HeartbeatUrl(WebClient client, Secret url, Duration interval) impl
 
     @Override
     public void sendHeartbeat() throws IOException, InterruptedException {
-        var _ = client.send(current(), HttpRequest.Builder::GET);
+        var _ = client.send(readUrl(), HttpRequest.Builder::GET);
     }
 
     /// Connects, and returns the server's name. It sends no heartbeat, which would hide a bot that is dead.
-    public String tryOut() throws IOException {
-        var target = current();
-        client.tryOut(target);
-        return WebClient.server(target);
+    public String testConnection() throws IOException {
+        var target = readUrl();
+        client.testConnection(target);
+        return WebClient.serverName(target);
     }
 
-    private URI current() throws IOException {
+    private URI readUrl() throws IOException {
         return parse(url.read()).orElseThrow(() -> new IOException("the heartbeat's file holds no URL"));
     }
 }

@@ -35,7 +35,7 @@ public final class WebClient implements AutoCloseable {
                 .build();
     }
 
-    static String server(URI url) {
+    static String serverName(URI url) {
         return url.getScheme() + "://" + url.getRawAuthority();
     }
 
@@ -47,35 +47,36 @@ public final class WebClient implements AutoCloseable {
         try {
             var response = answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() / 100 != 2) {
-                throw new IOException(named(url) + " answers HTTP " + response.statusCode() + meaning(response));
+                throw new IOException(
+                        describeServer(url) + " answers HTTP " + response.statusCode() + explainStatus(response));
             }
             return response;
         } catch (TimeoutException e) {
-            throw new IOException(named(url) + " gives no answer within " + deadline.toSeconds() + " s", e);
+            throw new IOException(describeServer(url) + " gives no answer within " + deadline.toSeconds() + " s", e);
         } catch (ExecutionException e) {
-            throw failure(url, Objects.requireNonNullElse(e.getCause(), e));
+            throw explainFailure(url, Objects.requireNonNullElse(e.getCause(), e));
         } finally {
             answer.cancel(true);
         }
     }
 
     /// Opens a connection, and sends nothing over it.
-    void tryOut(URI url) throws IOException {
+    void testConnection(URI url) throws IOException {
         try {
             network.testConnection(url, deadline);
         } catch (ConnectionBlocked e) {
             throw e;
         } catch (IOException e) {
-            throw failure(url, e);
+            throw explainFailure(url, e);
         }
     }
 
-    private String named(URI url) {
-        return server(url)
+    private String describeServer(URI url) {
+        return serverName(url)
                 + network.proxyFor(url).map(proxy -> " (through " + proxy + ")").orElse("");
     }
 
-    private static String meaning(HttpResponse<Void> response) {
+    private static String explainStatus(HttpResponse<Void> response) {
         return switch (response.statusCode()) {
             case 301, 302, 303, 307, 308 -> ", a redirect, which I do not follow";
             case 401, 403 -> ", so it wants another login";
@@ -84,7 +85,7 @@ public final class WebClient implements AutoCloseable {
         };
     }
 
-    private IOException failure(URI url, Throwable cause) {
+    private IOException explainFailure(URI url, Throwable cause) {
         var causes =
                 Stream.iterate(cause, Objects::nonNull, Throwable::getCause).toList();
         String what;
@@ -97,7 +98,7 @@ public final class WebClient implements AutoCloseable {
                     + Objects.requireNonNullElse(
                             cause.getMessage(), cause.getClass().getSimpleName());
         }
-        return new IOException(named(url) + what, cause);
+        return new IOException(describeServer(url) + what, cause);
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// One Alertmanager, through version 2 of its API.
-public final class Alertmanager implements Pager {
+public final class AlertmanagerClient implements Pager {
     private static final String PATH = "/api/v2/alerts";
 
     /// Such a request stays below the megabyte that a proxy commonly takes.
@@ -24,13 +24,14 @@ public final class Alertmanager implements Pager {
 
     private final WebClient client;
     private final URI url;
-    private final Optional<Secret> authorization;
+    private final Optional<SecretSource> authorization;
     private final Map<String, String> labels;
 
     /// - `base`: with or without the path of the API
     /// - `authorization`: the value of that header
     /// - `labels`: added to each alert
-    public Alertmanager(WebClient client, URI base, Optional<Secret> authorization, Map<String, String> labels) {
+    public AlertmanagerClient(
+            WebClient client, URI base, Optional<SecretSource> authorization, Map<String, String> labels) {
         this.client = client;
         url = URI.create(base.toString().replaceFirst("(/api/v2(/alerts)?)?/*$", "") + PATH);
         this.authorization = authorization;
@@ -38,7 +39,7 @@ public final class Alertmanager implements Pager {
     }
 
     public String server() {
-        return WebClient.server(url);
+        return WebClient.serverName(url);
     }
 
     @Override
@@ -46,7 +47,7 @@ public final class Alertmanager implements Pager {
         var from = 0;
         do {
             var to = Math.min(alerts.size(), from + MOST_IN_ONE_REQUEST);
-            post(body(alerts.subList(from, to)));
+            post(toJson(alerts.subList(from, to)));
             from = to;
         } while (from < alerts.size());
     }
@@ -72,7 +73,7 @@ public final class Alertmanager implements Pager {
         }
     }
 
-    private String body(List<Alert> alerts) throws IOException {
+    private String toJson(List<Alert> alerts) throws IOException {
         var all = json.createArrayNode();
         for (var alert : alerts) {
             var node = all.addObject()
