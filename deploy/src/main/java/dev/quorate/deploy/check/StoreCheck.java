@@ -4,9 +4,9 @@ import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.store.OpenStore;
-import dev.quorate.journal.SqlJournal;
-import dev.quorate.journal.SqliteJournal;
-import dev.quorate.journal.StateDisk;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.SqliteAuditRecord;
+import dev.quorate.store.file.StoreDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class StoreCheck {
 
     /// The disk for snapshots, also before the bot has made its folder.
     static Disk snapshotDisk(StoreSettings store) {
-        return new StateDisk(nearestExisting(store.folder()));
+        return new StoreDisk(nearestExisting(store.folder()));
     }
 
     private static List<CheckLine> checkPostgresql(StoreSettings.Postgresql store) {
@@ -49,7 +49,7 @@ final class StoreCheck {
         return lines;
     }
 
-    private static CheckLine describeRuns(String name, SqlJournal audit) {
+    private static CheckLine describeRuns(String name, SqlAuditRecord audit) {
         var open = audit.openRuns().size();
         return CheckLine.ok(name + ": opens, " + audit.runs().size() + " runs on record, " + open + " open");
     }
@@ -69,7 +69,7 @@ final class StoreCheck {
         if (!Files.isWritable(file) || !Files.isWritable(folder)) {
             return failNotWritable(file, folder);
         }
-        try (var audit = SqliteJournal.openForReading(file)) {
+        try (var audit = SqliteAuditRecord.openForReading(file)) {
             return describeRuns("store " + file, audit);
         } catch (StoreException e) {
             return CheckLine.fail(
@@ -86,7 +86,7 @@ final class StoreCheck {
 
     private static CheckLine checkSpace(Path folder) {
         try {
-            return checkSpace(new StateDisk(folder).space());
+            return checkSpace(new StoreDisk(folder).space());
         } catch (StoreException e) {
             return CheckLine.fail("store: " + e.getMessage(), "check the store's disk; until then no run can start");
         }

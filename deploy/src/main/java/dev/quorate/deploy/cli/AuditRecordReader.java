@@ -8,7 +8,7 @@ import dev.quorate.deploy.cli.io.Operand;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.RunMatch;
 import dev.quorate.deploy.store.OpenStore;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
 import java.nio.file.Path;
 import java.util.function.ToIntBiFunction;
 import java.util.function.ToIntFunction;
@@ -19,7 +19,9 @@ record AuditRecordReader(Path config, CommandOutput streams) {
             "RUN", "The ID of a run or an incident, or the first characters of the short ID that the chat shows.");
 
     int withRun(
-            String word, ToIntBiFunction<SqlJournal, RunId> ofRun, ToIntBiFunction<SqlJournal, IncidentId> ofIncident) {
+            String word,
+            ToIntBiFunction<SqlAuditRecord, RunId> ofRun,
+            ToIntBiFunction<SqlAuditRecord, IncidentId> ofIncident) {
         return withAuditRecord(journal -> switch (RunMatch.find(journal, word)) {
             case RunMatch.None(var line) -> streams.fail(line);
             case RunMatch.OneRun(var run) -> ofRun.applyAsInt(journal, run);
@@ -27,7 +29,7 @@ record AuditRecordReader(Path config, CommandOutput streams) {
         });
     }
 
-    int withAuditRecord(ToIntFunction<SqlJournal> reader) {
+    int withAuditRecord(ToIntFunction<SqlAuditRecord> reader) {
         try (var journal = OpenStore.openReadOnly(ConfigurationFile.readStore(config))) {
             return reader.applyAsInt(journal);
         } catch (StoreException e) {

@@ -10,8 +10,8 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.store.OpenStore;
-import dev.quorate.journal.Backup;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.StoreBackup;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,20 +29,20 @@ record RecordBackupCommand(Arguments given, Clock clock, CommandOutput streams) 
 
     @Override
     public int run() {
-        var backup = new Backup(Arguments.parsePath(given.get(FILE).orElseThrow()));
+        var backup = new StoreBackup(Arguments.parsePath(given.get(FILE).orElseThrow()));
         var store = ConfigurationFile.readStore(given.configFile());
         return new AuditRecordReader(given.configFile(), streams).withAuditRecord(journal -> {
             var key = OpenStore.readSigningKey(store);
             var end = writeBackup(backup, journal, key);
             return streams.print(List.of(
                     "Wrote " + backup.file()
-                            + key.map(_ -> " and its key " + backup.key()).orElse("") + ".",
+                            + key.map(_ -> " and its key " + backup.keyFile()).orElse("") + ".",
                     "It matches its hashes, up to " + end.position() + ":" + end.head(),
                     "Keep it private: it has the units' settings, with their passwords."));
         });
     }
 
-    private AuditCheckpoint writeBackup(Backup backup, SqlJournal journal, Optional<String> key) {
+    private AuditCheckpoint writeBackup(StoreBackup backup, SqlAuditRecord journal, Optional<String> key) {
         try (var _ = streams.showProgress("copying the record")) {
             return backup.write(journal, key, clock.now());
         }

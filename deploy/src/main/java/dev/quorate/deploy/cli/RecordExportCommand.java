@@ -9,7 +9,7 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.record.IncidentExport;
 import dev.quorate.deploy.record.RunExport;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
 import java.util.List;
 
 /// `quorate record export`.
@@ -45,7 +45,7 @@ record RecordExportCommand(Arguments given, CommandOutput streams) implements Co
                         (journal, incident) -> streams.print(export(journal, incident, format)));
     }
 
-    private static List<String> export(SqlJournal journal, RunId run, Format format) {
+    private static List<String> export(SqlAuditRecord journal, RunId run, Format format) {
         return switch (format) {
             case MD -> readRunExport(journal, run).toMarkdown();
             case HTML -> readRunExport(journal, run).toHtml();
@@ -53,11 +53,12 @@ record RecordExportCommand(Arguments given, CommandOutput streams) implements Co
         };
     }
 
-    private static RunExport readRunExport(SqlJournal journal, RunId run) {
-        return new RunExport(journal.entries(run), journal.sealed(run)).withIncidents(journal.incidents(), journal);
+    private static RunExport readRunExport(SqlAuditRecord journal, RunId run) {
+        return new RunExport(journal.entries(run), journal.listSealedEvents(run))
+                .withIncidents(journal.incidents(), journal);
     }
 
-    private static List<String> export(SqlJournal journal, IncidentId incident, Format format) {
+    private static List<String> export(SqlAuditRecord journal, IncidentId incident, Format format) {
         return switch (format) {
             case MD -> IncidentExport.toMarkdown(journal, incident);
             case HTML -> IncidentExport.toHtml(journal, incident);

@@ -9,8 +9,8 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.store.OpenStore;
-import dev.quorate.journal.Backup;
-import dev.quorate.journal.Restore;
+import dev.quorate.store.StoreBackup;
+import dev.quorate.store.StoreRestorer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +29,7 @@ record RecordRestoreCommand(Arguments given, CommandOutput streams) implements C
 
     @Override
     public int run() {
-        var backup = new Backup(Arguments.parsePath(given.get(FILE).orElseThrow()));
+        var backup = new StoreBackup(Arguments.parsePath(given.get(FILE).orElseThrow()));
         var store = ConfigurationFile.readStore(given.configFile());
         if (!backup.exists()) {
             return streams.fail("I restored nothing: " + backup.file()
@@ -37,7 +37,7 @@ record RecordRestoreCommand(Arguments given, CommandOutput streams) implements C
         }
         try {
             var lines = new ArrayList<>(List.of("Restored " + backup.file() + ". It matches its hashes."));
-            OpenStore.restore(store, new Restore(backup))
+            OpenStore.restore(store, new StoreRestorer(backup))
                     .ifPresent(aside -> lines.add("The store from before is in " + aside + "."));
             lines.add("The bot will end the plans and runs that are open in it, and change nothing.");
             lines.add("Start the bot:  systemctl start quorate");

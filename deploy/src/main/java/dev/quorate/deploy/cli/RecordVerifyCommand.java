@@ -11,10 +11,10 @@ import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.ExportVerifier;
 import dev.quorate.deploy.store.StoreRollback;
-import dev.quorate.journal.Backup;
-import dev.quorate.journal.SqlJournal;
-import dev.quorate.journal.SqliteJournal;
-import dev.quorate.journal.Verification;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.SqliteAuditRecord;
+import dev.quorate.store.StoreBackup;
+import dev.quorate.store.table.RecordVerification;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
         var witness = given.get(CHECKPOINT).map(this::parseCheckpoint);
         return given.get(FILE)
                 .map(Arguments::parsePath)
-                .map(file -> new Backup(file).exists()
+                .map(file -> new StoreBackup(file).exists()
                         ? verifyBackup(file, witness)
                         : printResult(
                                 file.toString(), ExportVerifier.verify(file, witness), oldCheckpointCaveat(witness)))
@@ -52,23 +52,24 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
     }
 
     private int verifyBackup(Path file, Optional<AuditCheckpoint> witness) {
-        try (var journal = SqliteJournal.openForReading(file)) {
+        try (var journal = SqliteAuditRecord.openForReading(file)) {
             return printResult(file.toString(), verifyRecord(journal, witness), backupCaveats(file, journal));
         } catch (StoreException e) {
             return streams.fail(String.valueOf(e.getMessage()));
         }
     }
 
-    private static String backupCaveats(Path file, SqlJournal copy) {
-        var doubts = (Backup.keyOf(file).isPresent() ? "" : " It has no key beside it, so no signature was checked.")
-                + (copy.backedUpAt().isPresent()
-                        ? ""
-                        : " `record backup` did not write it, so it may lack the newest runs.");
+    private static String backupCaveats(Path file, SqlAuditRecord copy) {
+        var doubts =
+                (StoreBackup.readKey(file).isPresent() ? "" : " It has no key beside it, so no signature was checked.")
+                        + (copy.backedUpAt().isPresent()
+                                ? ""
+                                : " `record backup` did not write it, so it may lack the newest runs.");
         return doubts.isEmpty() ? "" : "." + doubts;
     }
 
     /// Returns a warning if the store is an older copy, which matches its hashes too.
-    private String rollbackWarning(SqlJournal journal) {
+    private String rollbackWarning(SqlAuditRecord journal) {
         return StoreRollback.findEvidence(
                         journal,
                         StoreRollback.bookmarkFor(ConfigurationFile.readStore(given.configFile())),
@@ -92,18 +93,18 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
                 .orElse("");
     }
 
-    private Verification verifyRecord(SqlJournal journal, Optional<AuditCheckpoint> witness) {
+    private RecordVerification verifyRecord(SqlAuditRecord journal, Optional<AuditCheckpoint> witness) {
         try (var _ = streams.showProgress("verifying the record")) {
             return journal.verify(witness);
         }
     }
 
-    private int printResult(String what, Verification verification, String caveat) {
+    private int printResult(String what, RecordVerification verification, String caveat) {
         return switch (verification) {
-            case Verification.Whole(var last) ->
+            case RecordVerification.Intact(var last) ->
                 streams.print(
                         List.of(what + " matches its hashes, up to " + last.position() + ":" + last.head() + caveat));
-            case Verification.Broken(var first) -> streams.fail(what + " does not match its hashes. " + first);
+            case RecordVerification.Broken(var first) -> streams.fail(what + " does not match its hashes. " + first);
         };
     }
 }

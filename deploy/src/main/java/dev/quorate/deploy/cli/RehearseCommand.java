@@ -18,7 +18,7 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.wiring.BuildInfo;
 import dev.quorate.deploy.wiring.LogSilencer;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
             var config = Files.writeString(folder.resolve("quorate.yaml"), "store: sqlite:record.db\n");
             var rehearsal = new RehearseCommand(folder.resolve("chat.sock"), clock, commandOutput);
             try (var _ = new LogSilencer(Watch.class.getPackage());
-                    var journal = SqliteJournal.open(folder.resolve("record.db"))) {
+                    var journal = SqliteAuditRecord.open(folder.resolve("record.db"))) {
                 return rehearsal.withRunningBot(journal.store(), bot -> rehearsal.playRepair(bot, journal, config));
             }
         } catch (IOException | AuditRecord.StoreException e) {

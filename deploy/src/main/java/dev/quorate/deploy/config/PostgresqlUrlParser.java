@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.yaml.YamlField;
-import dev.quorate.journal.PostgresqlAddress;
+import dev.quorate.store.PostgresqlAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

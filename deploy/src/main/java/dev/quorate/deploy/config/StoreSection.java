@@ -3,7 +3,7 @@ package dev.quorate.deploy.config;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import dev.quorate.deploy.yaml.YamlSection;
-import dev.quorate.journal.LeaseTiming;
+import dev.quorate.store.LeaseTiming;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.journal.PostgresqlAddress;
+import dev.quorate.store.PostgresqlAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.quorate.core.run.AuditCheckpoint;
-import dev.quorate.journal.SealedEvent;
-import dev.quorate.journal.Verification;
+import dev.quorate.store.table.RecordVerification;
+import dev.quorate.store.table.SealedEvent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class ExportVerifier {
 
     /// `witness` must be a checkpoint at one of this run's events, such as the one in the run's last message. The
     /// export cannot verify any other.
-    public static Verification verify(Path file, Optional<AuditCheckpoint> witness) {
+    public static RecordVerification verify(Path file, Optional<AuditCheckpoint> witness) {
         try (var json = JSON.createParser(file.toFile())) {
             var read = new ExportVerifier(witness, false);
             read.readDocument(json);
@@ -89,7 +89,7 @@ public final class ExportVerifier {
         while (json.nextToken() == JsonToken.START_OBJECT) {
             var plan = new ExportVerifier(witness, true);
             plan.readFields(json);
-            if (plan.result() instanceof Verification.Broken(var why)) {
+            if (plan.result() instanceof RecordVerification.Broken(var why)) {
                 firstMismatch = firstMismatch.or(() -> Optional.of("In the export of a plan: " + why));
             }
             witnessed |= plan.witnessed;
@@ -137,13 +137,13 @@ public final class ExportVerifier {
     private Optional<String> checkNextEvent(SealedEvent event) {
         var before = last;
         last = Optional.of(event);
-        ofRun = event.ofRun(ofRun);
+        ofRun = event.extendRunHash(ofRun);
         findPlanId(event).ifPresent(namedPlans::add);
         if (event.sequence() != events
                 || before.filter(one -> !one.run().equals(event.run())).isPresent()) {
             return Optional.of("Event " + events + " of run " + event.run() + " is missing.");
         }
-        return Verification.mismatch(before, event).or(() -> checkAgainstWitness(event));
+        return RecordVerification.findMismatch(before, event).or(() -> checkAgainstWitness(event));
     }
 
     private static Optional<String> findPlanId(SealedEvent event) {
@@ -166,15 +166,15 @@ public final class ExportVerifier {
                         .map(_ -> "An event before event " + event.sequence() + " does not match the checkpoint."));
     }
 
-    private Verification result() {
+    private RecordVerification result() {
         if (!FORMAT.equals(format) && !INCIDENT_FORMAT.equals(format)) {
             return broken("It is not an export of a run: `format` is not " + FORMAT
                     + ". Write one with `quorate record export RUN --format json`.");
         }
         return firstMismatch
                 .or(() -> last.isEmpty() ? Optional.of("It holds no events.") : checkLastEvent(last.get()))
-                .<Verification>map(Verification.Broken::new)
-                .orElseGet(() -> new Verification.Whole(claimed));
+                .<RecordVerification>map(RecordVerification.Broken::new)
+                .orElseGet(() -> new RecordVerification.Intact(claimed));
     }
 
     private Optional<String> checkLastEvent(SealedEvent end) {
@@ -212,7 +212,7 @@ public final class ExportVerifier {
                 json.path("head").asText());
     }
 
-    private static Verification broken(String firstMismatch) {
-        return new Verification.Broken(firstMismatch);
+    private static RecordVerification broken(String firstMismatch) {
+        return new RecordVerification.Broken(firstMismatch);
     }
 }

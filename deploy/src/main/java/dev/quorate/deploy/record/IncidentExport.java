@@ -5,7 +5,7 @@ import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunId;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -20,7 +20,7 @@ public final class IncidentExport {
         markup = new ExportMarkup(redactor);
     }
 
-    public static List<String> toMarkdown(SqlJournal journal, IncidentId id) {
+    public static List<String> toMarkdown(SqlAuditRecord journal, IncidentId id) {
         var export = of(journal, id);
         var lines = new ArrayList<>(export.toMarkdown("#"));
         for (var run : export.readRunExports(journal)) {
@@ -30,7 +30,7 @@ public final class IncidentExport {
         return lines;
     }
 
-    public static List<String> toHtml(SqlJournal journal, IncidentId id) {
+    public static List<String> toHtml(SqlAuditRecord journal, IncidentId id) {
         var export = of(journal, id);
         var body = new ArrayList<>(export.toHtml(1));
         export.readRunExports(journal).forEach(run -> body.addAll(run.toHtml(2)));
@@ -39,7 +39,7 @@ public final class IncidentExport {
 
     /// Returns the input for `quorate record verify FILE`: the incident's events as stored, and an export of each
     /// plan.
-    public static List<String> toJson(SqlJournal journal, IncidentId id) {
+    public static List<String> toJson(SqlAuditRecord journal, IncidentId id) {
         var asRun = new RunId(id.value());
         IncidentHistory history;
         try {
@@ -48,20 +48,21 @@ public final class IncidentExport {
             return List.of(RunExport.unreadableRunToJson(journal, asRun, e).toPrettyString());
         }
         var state = history.incident().isOpen() ? "open" : "over";
-        var json = RunExport.toJson(asRun, "", state, journal.sealed(asRun), history.toLines())
+        var json = RunExport.toJson(asRun, "", state, journal.listSealedEvents(asRun), history.toLines())
                 .put("format", ExportVerifier.INCIDENT_FORMAT);
         var plans = json.putArray("plans");
         history.incident().plans().forEach(plan -> plans.add(RunExport.toJson(journal, plan.run())));
         return List.of(json.toPrettyString());
     }
 
-    private static IncidentExport of(SqlJournal journal, IncidentId id) {
+    private static IncidentExport of(SqlAuditRecord journal, IncidentId id) {
         return new IncidentExport(IncidentHistory.read(id, journal.incidents(), journal), UnaryOperator.identity());
     }
 
-    private List<RunExport> readRunExports(SqlJournal journal) {
+    private List<RunExport> readRunExports(SqlAuditRecord journal) {
         return history.runs().stream()
-                .map(run -> new RunExport(run, journal.sealed(run.getFirst().run())))
+                .map(run -> new RunExport(
+                        run, journal.listSealedEvents(run.getFirst().run())))
                 .toList();
     }
 

@@ -14,8 +14,8 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
-import dev.quorate.journal.SealedEvent;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.table.SealedEvent;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -68,16 +68,16 @@ public final class RunExport {
     }
 
     /// Like `json`. For a run that this version cannot read, it has the reason instead of the text.
-    public static ObjectNode toJson(SqlJournal journal, RunId run) {
+    public static ObjectNode toJson(SqlAuditRecord journal, RunId run) {
         try {
-            return new RunExport(journal.entries(run), journal.sealed(run)).toJson();
+            return new RunExport(journal.entries(run), journal.listSealedEvents(run)).toJson();
         } catch (StoreException e) {
             return unreadableRunToJson(journal, run, e);
         }
     }
 
-    static ObjectNode unreadableRunToJson(SqlJournal journal, RunId run, StoreException unreadable) {
-        var sealed = journal.sealed(run);
+    static ObjectNode unreadableRunToJson(SqlAuditRecord journal, RunId run, StoreException unreadable) {
+        var sealed = journal.listSealedEvents(run);
         if (sealed.isEmpty()) {
             throw unreadable;
         }

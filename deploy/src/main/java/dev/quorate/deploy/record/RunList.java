@@ -9,8 +9,8 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
-import dev.quorate.journal.RunHeading;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.table.RunHeading;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -41,8 +41,8 @@ public final class RunList {
     public record Filter(Instant since, Optional<String> cluster, int limit) {}
 
     /// Reads a run's events only if its heading does not say how it ended.
-    public static RunList of(SqlJournal journal, Filter filter) {
-        var headings = journal.headings();
+    public static RunList of(SqlAuditRecord journal, Filter filter) {
+        var headings = journal.listHeadings();
         return new RunList(
                 headings.stream()
                         .filter(one -> filter.cluster().stream().allMatch(one.cluster()::equalsIgnoreCase))
@@ -92,18 +92,18 @@ public final class RunList {
                         run.digest().hex(),
                         Optional.empty()),
                 at,
-                new RunHeading.End(
+                new RunHeading.Ending(
                         run.state().label(), plan.title(), run.request().asker()),
                 run.stateLabel());
     }
 
     /// A plan that was withdrawn is stored as denied. Only its votes tell the two apart.
-    private static boolean isUnambiguous(RunHeading.End end) {
+    private static boolean isUnambiguous(RunHeading.Ending end) {
         return !end.state().equals(RunState.DENIED.label());
     }
 
     /// `word` is the state as people read it.
-    private static Row toRow(RunHeading one, Instant at, RunHeading.End end, String word) {
+    private static Row toRow(RunHeading one, Instant at, RunHeading.Ending end, String word) {
         return new Row(
                 Stream.of(
                                 Timestamps.formatToSecond(at),

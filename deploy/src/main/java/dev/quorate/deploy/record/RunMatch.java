@@ -3,7 +3,7 @@ package dev.quorate.deploy.record;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.run.RunId;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -17,11 +17,11 @@ public sealed interface RunMatch {
     /// `line` says why no single run matches, and what to type.
     record None(String line) implements RunMatch {}
 
-    static RunMatch find(SqlJournal journal, String word) {
+    static RunMatch find(SqlAuditRecord journal, String word) {
         var exact =
                 journal.runs().stream().filter(run -> run.value().equals(word)).toList();
         var fits = exact.isEmpty() && word.length() >= Digest.SHORTEST
-                ? journal.planned(word.toLowerCase(Locale.ROOT))
+                ? journal.findRunsByDigest(word.toLowerCase(Locale.ROOT))
                 : exact;
         var incidents = journal.incidents().all().stream()
                 .filter(id -> id.matches(word))

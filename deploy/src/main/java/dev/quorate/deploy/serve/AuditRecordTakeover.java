@@ -5,14 +5,15 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.store.StoreRollback;
-import dev.quorate.journal.Bookmark;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.file.RecordBookmark;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Recovers a starting engine from the audit record, and warns if the store was rolled back to an older copy.
-record AuditRecordTakeover(SqlJournal journal, Bookmark bookmark, ReloadTracker reloads) implements AutoCloseable {
+record AuditRecordTakeover(SqlAuditRecord journal, RecordBookmark bookmark, ReloadTracker reloads)
+        implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditRecordTakeover.class);
 
     /// Nobody is at a console while the bot starts, so `status` repeats the news.
@@ -29,9 +30,12 @@ record AuditRecordTakeover(SqlJournal journal, Bookmark bookmark, ReloadTracker 
             engine.recover(RecordContinuity.WENT_BACK);
             journal.acceptOlderCopy(clock.now());
         } else {
-            engine.recover(reloads.isHandedOver(journal.end()) ? RecordContinuity.UNBROKEN : RecordContinuity.UNKNOWN);
+            engine.recover(
+                    reloads.isHandedOver(journal.lastCheckpoint())
+                            ? RecordContinuity.UNBROKEN
+                            : RecordContinuity.UNKNOWN);
         }
-        journal.follow(bookmark);
+        journal.attachBookmark(bookmark);
         var noticed = journal.acceptedAt();
         engine.warnInStatus(() -> noticed.filter(at -> clock.now().isBefore(at.plus(IN_STATUS)))
                 .map(at -> "My record has gone back in time; I noticed that at " + Utc.day(at)
@@ -40,6 +44,6 @@ record AuditRecordTakeover(SqlJournal journal, Bookmark bookmark, ReloadTracker 
 
     @Override
     public void close() {
-        bookmark.kept().ifPresent(reloads::recordLastEvent);
+        bookmark.lastSaved().ifPresent(reloads::recordLastEvent);
     }
 }

@@ -2,8 +2,8 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.http.monitoring.LeaderResources;
-import dev.quorate.journal.SqlJournal;
-import dev.quorate.journal.Undelivered;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.table.OutboxBacklog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,22 +13,22 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ChatBacklogCounter {
 
     private final List<ChatPort> chats;
-    private final SqlJournal journal;
-    private final Map<String, Undelivered> counted = new ConcurrentHashMap<>();
+    private final SqlAuditRecord journal;
+    private final Map<String, OutboxBacklog> counted = new ConcurrentHashMap<>();
 
-    ChatBacklogCounter(List<ChatPort> chats, SqlJournal journal) {
+    ChatBacklogCounter(List<ChatPort> chats, SqlAuditRecord journal) {
         this.chats = List.copyOf(chats);
         this.journal = journal;
     }
 
     void refresh() {
-        chats.forEach(chat -> counted.put(chat.chat(), journal.undelivered(chat.chat())));
+        chats.forEach(chat -> counted.put(chat.chat(), journal.countUndelivered(chat.chat())));
     }
 
     List<LeaderResources.ChatStatus> latestCounts() {
         return chats.stream()
                 .map(chat -> {
-                    var backlog = counted.getOrDefault(chat.chat(), new Undelivered(0, Optional.empty()));
+                    var backlog = counted.getOrDefault(chat.chat(), new OutboxBacklog(0, Optional.empty()));
                     return new LeaderResources.ChatStatus(
                             chat.chat(), chat.receiveFailure().isEmpty(), backlog.entries(), backlog.oldest());
                 })

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -14,20 +14,20 @@ final class ForgeryMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ForgeryMonitor.class);
     private static final Duration QUIET = Duration.ofHours(1);
 
-    private final SqlJournal journal;
+    private final SqlAuditRecord journal;
     private final Consumer<String> rooms;
     private final Clock clock;
     private Optional<Duration> lastReported = Optional.empty();
 
     /// - `rooms`: posts to all rooms
-    ForgeryMonitor(SqlJournal journal, Consumer<String> rooms, Clock clock) {
+    ForgeryMonitor(SqlAuditRecord journal, Consumer<String> rooms, Clock clock) {
         this.journal = journal;
         this.rooms = rooms;
         this.clock = clock;
     }
 
     void checkDeliveries() {
-        journal.forgedDeliveries()
+        journal.reportForgedMessages()
                 .forEach(found -> reportForgery(
                         found,
                         "It counts as nobody's. See who can write the database; if it is one of our bots, give all of"
@@ -35,7 +35,7 @@ final class ForgeryMonitor {
     }
 
     void checkAuditRecord() {
-        journal.forgedEvent()
+        journal.findForgedEvent()
                 .ifPresent(found -> reportForgery(
                         found,
                         "It counts for nothing, and nothing runs until it is taken out: `quorate record verify` names"

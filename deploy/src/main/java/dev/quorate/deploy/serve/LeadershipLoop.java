@@ -10,7 +10,7 @@ import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.http.Routes;
 import dev.quorate.http.page.WebSite;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -94,13 +94,13 @@ public final class LeadershipLoop {
 
     /// The bot exits after the disk fails a write. Only a restart shows what the disk really holds.
     private void serveAlone(StoreSettings.Sqlite store) throws CannotListen, InterruptedException {
-        SqliteJournal journal;
+        SqliteAuditRecord journal;
         // A reload waits for this, for its interrupt would leave the store half open.
         synchronized (starting) {
             if (over.get()) {
                 return;
             }
-            journal = SqliteJournal.open(store.file());
+            journal = SqliteAuditRecord.open(store.file());
             startTurn(OpenStore.forSingleBot(store, journal), () -> {});
         }
         LOG.error("the bot ends: {}", journal.awaitFailure());

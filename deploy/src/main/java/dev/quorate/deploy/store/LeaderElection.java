@@ -3,11 +3,11 @@ package dev.quorate.deploy.store;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.StoreSettings;
-import dev.quorate.journal.Lease;
-import dev.quorate.journal.LeaseTiming;
-import dev.quorate.journal.PostgresqlJournal;
-import dev.quorate.journal.SharedKey;
-import dev.quorate.journal.Standby;
+import dev.quorate.store.LeaderLease;
+import dev.quorate.store.LeaseCandidate;
+import dev.quorate.store.LeaseTiming;
+import dev.quorate.store.PostgresqlAuditRecord;
+import dev.quorate.store.file.SharedSigningKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URLEncoder;
@@ -31,7 +31,7 @@ public final class LeaderElection implements AutoCloseable {
 
     private final StoreSettings.Postgresql store;
     private final Clock clock;
-    private final Standby standby;
+    private final LeaseCandidate leaseCandidate;
     private String lastLogged = "";
     private boolean isStoreAway;
     private volatile Optional<Term> unreleased = Optional.empty();
@@ -40,17 +40,17 @@ public final class LeaderElection implements AutoCloseable {
     public LeaderElection(StoreSettings.Postgresql store, Clock clock) {
         this.store = store;
         this.clock = clock;
-        this.standby = Standby.at(
+        this.leaseCandidate = LeaseCandidate.connect(
                 store.address(),
                 OpenStore.readSecret(store.password()),
-                store.key().map(key -> new SharedKey(OpenStore.readSecret(key), signedMarkerFile(store))),
+                store.key().map(key -> new SharedSigningKey(OpenStore.readSecret(key), signedMarkerFile(store))),
                 processName(),
                 LeaseTiming.of(store.lease()),
                 new SystemMonotonicClock(clock));
         try {
             makeFolder(store.folder());
         } catch (StoreException e) {
-            standby.close();
+            leaseCandidate.close();
             throw e;
         }
     }
@@ -102,12 +102,12 @@ public final class LeaderElection implements AutoCloseable {
 
     /// Returns the store for messages that arrive while this bot stands by.
     public dev.quorate.core.port.store.Store standbyStore() {
-        return standby.store();
+        return leaseCandidate.store();
     }
 
     /// Who leads, as of the last poll; empty if nobody did.
     public Optional<String> leader() {
-        return standby.leader();
+        return leaseCandidate.leader();
     }
 
     /// Whether the last try to lead failed at the database.
@@ -116,11 +116,11 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /// One period of leadership, from acquiring the lease to losing it.
-    public record Term(OpenStore open, PostgresqlJournal journal, Thread beats) {
+    public record Term(OpenStore open, PostgresqlAuditRecord journal, Thread beats) {
         /// Blocks until the lease is lost, and returns the reason.
         public String awaitEnd() throws InterruptedException {
             beats.join();
-            return journal.lease().whyLost();
+            return journal.lease().lossReason();
         }
     }
 
@@ -128,7 +128,7 @@ public final class LeaderElection implements AutoCloseable {
     /// the store is down, the release is retried with each poll until the store answers.
     public void releaseLease(Term term) {
         try {
-            term.journal().giveBack();
+            term.journal().releaseLease();
             unreleased = Optional.empty();
         } catch (StoreException e) {
             LOG.warn("the lease was not given back yet: {}", e.getMessage());
@@ -136,15 +136,16 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    private Optional<PostgresqlJournal> tryAcquireLease() {
+    private Optional<PostgresqlAuditRecord> tryAcquireLease() {
         try {
             if (unreleased.isPresent()) {
-                unreleased.get().journal().giveBack();
+                unreleased.get().journal().releaseLease();
                 unreleased = Optional.empty();
             }
-            var journal = standby.lead();
+            var journal = leaseCandidate.tryLead();
             isStoreAway = false;
-            logIfChanged(standby.leader()
+            logIfChanged(leaseCandidate
+                    .leader()
                     .map(name -> "standing by: " + name + " leads")
                     .orElse("nobody leads"));
             return journal;
@@ -163,7 +164,7 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    private void keepRenewingLease(PostgresqlJournal journal) {
+    private void keepRenewingLease(PostgresqlAuditRecord journal) {
         var lease = journal.lease();
         try {
             while (lease.isHeld()) {
@@ -180,7 +181,7 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /// Sleeps until the next heartbeat. Checks the lease every second, so a term ends within a second of losing it.
-    private void awaitNextRenewal(Lease lease) throws InterruptedException {
+    private void awaitNextRenewal(LeaderLease lease) throws InterruptedException {
         var left = store.lease().dividedBy(BEATS);
         while (left.isPositive() && lease.isHeld()) {
             clock.pause(left.compareTo(POLL_INTERVAL) < 0 ? left : POLL_INTERVAL);
@@ -190,6 +191,6 @@ public final class LeaderElection implements AutoCloseable {
 
     @Override
     public void close() {
-        standby.close();
+        leaseCandidate.close();
     }
 }

@@ -3,8 +3,8 @@ package dev.quorate.deploy.store;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.deploy.config.StoreSettings;
-import dev.quorate.journal.Bookmark;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.file.RecordBookmark;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 public final class StoreRollback {
     private StoreRollback() {}
 
-    public static Bookmark bookmarkFor(StoreSettings store) {
-        return Bookmark.below(
+    public static RecordBookmark bookmarkFor(StoreSettings store) {
+        return RecordBookmark.inFolder(
                 store.folder(),
                 switch (store) {
                     case StoreSettings.Sqlite(var file) -> String.valueOf(file.getFileName());
@@ -25,10 +25,10 @@ public final class StoreRollback {
     ///
     /// - `remembered`: the last event that this process wrote
     public static Optional<String> findEvidence(
-            SqlJournal journal, Bookmark bookmark, Optional<AuditCheckpoint> remembered) {
+            SqlAuditRecord journal, RecordBookmark bookmark, Optional<AuditCheckpoint> remembered) {
         var restored = journal.backedUpAt().map(at -> "It is a backup from " + Utc.day(at) + ".");
         var missing = Stream.concat(remembered.stream(), bookmark.read().stream())
-                .filter(last -> !journal.has(last))
+                .filter(last -> !journal.contains(last))
                 .findFirst()
                 // Another bot may have dealt with the loss since this one last led.
                 .filter(_ -> journal.acceptedAt().filter(bookmark::isOlderThan).isEmpty())

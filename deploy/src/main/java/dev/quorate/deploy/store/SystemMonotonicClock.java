@@ -1,7 +1,7 @@
 package dev.quorate.deploy.store;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.journal.MonotonicClock;
+import dev.quorate.store.MonotonicClock;
 import java.time.Duration;
 import java.time.Instant;
 

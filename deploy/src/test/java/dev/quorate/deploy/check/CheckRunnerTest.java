@@ -26,7 +26,7 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.wiring.ConnectedCluster;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -309,7 +309,7 @@ final class CheckRunnerTest {
     @Test
     void a_store_is_made_at_the_first_start_and_later_says_what_is_in_it() throws InterruptedException {
         assertThat(lines()).contains("ok    store FOLDER/quorate.db: will be created at the first start");
-        try (var _ = SqliteJournal.open(temporary.resolve("quorate.db"))) {
+        try (var _ = SqliteAuditRecord.open(temporary.resolve("quorate.db"))) {
             assertThat(lines()).contains("ok    store FOLDER/quorate.db: opens, 0 runs on record, 0 open");
         }
     }

@@ -3,7 +3,7 @@ package dev.quorate.deploy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +104,7 @@ final class MainTest {
 
     @Test
     void serve_beside_a_running_bot_says_so_and_leaves_it_alone() {
-        try (var _ = SqliteJournal.open(temporary.resolve("quorate.db"))) {
+        try (var _ = SqliteAuditRecord.open(temporary.resolve("quorate.db"))) {
             assertThat(quorate("serve", "--config", config)).isEqualTo(1);
             assertThat(err())
                     .startsWith("quorate: the store FOLDER/quorate.db is in use by another Quorate")
@@ -169,7 +169,7 @@ final class MainTest {
 
     @Test
     void the_record_is_read_while_a_bot_writes_it() {
-        try (var _ = SqliteJournal.open(temporary.resolve("quorate.db"))) {
+        try (var _ = SqliteAuditRecord.open(temporary.resolve("quorate.db"))) {
             assertThat(quorate("record", "list", "--config", config)).isZero();
             assertThat(out()).isEqualTo("no runs on record yet\n");
             assertThat(quorate("record", "show", "7f3a91c2", "--config", config))

@@ -10,7 +10,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.Main;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -189,7 +189,7 @@ final class ServerProcessTest {
         var folder = Files.createDirectory(temporary.resolve("changed"));
         var config = ConfigurationFolder.in(folder).write(ConfigurationFolder.CONSOLE_ONLY);
         var file = folder.resolve("quorate.db");
-        try (var journal = SqliteJournal.open(file)) {
+        try (var journal = SqliteAuditRecord.open(file)) {
             var run = new RunId("20261122-021140-7f3a91c2");
             journal.append(run, 0, Instant.EPOCH, new EventSamples(1).proposed());
             journal.append(run, 1, Instant.EPOCH, new RunEvent.StopAsked("grace"));

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.deploy.chats.ChatService;
-import dev.quorate.journal.PostgresqlAddress;
+import dev.quorate.store.PostgresqlAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -15,8 +15,8 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
-import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.store.SqliteAuditRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +65,7 @@ final class RehearsedBot {
         System.setOut(System.err);
         var incident = Operation.valueOf(arguments[1]);
         var folder = new StateFolder(Path.of(arguments[0]), incident);
-        try (var record = SqliteJournal.open(folder.record())) {
+        try (var record = SqliteAuditRecord.open(folder.record())) {
             var clock = new SettableClock(folder.after(Duration.parse(arguments[2]), StateFolder.entries(record)));
             var isNew = !Files.exists(folder.world());
             var cluster = folder.cluster(clock);

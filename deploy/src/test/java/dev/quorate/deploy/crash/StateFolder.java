@@ -5,7 +5,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.deploy.kept.KeptCluster;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ record StateFolder(Path path, Operation incident) {
         if (!Files.exists(record())) {
             return List.of();
         }
-        try (var journal = SqliteJournal.openForReading(record())) {
+        try (var journal = SqliteAuditRecord.openForReading(record())) {
             return entries(journal);
         }
     }

@@ -16,8 +16,8 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
-import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.store.SqliteAuditRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class BotWithBothChats implements AutoCloseable {
     private final CountDownLatch gate = new CountDownLatch(1);
     private final FakeSlack slack;
     private final FakeDiscord discord;
-    private final SqliteJournal journal;
+    private final SqliteAuditRecord journal;
     private final Store store;
     private final List<BusyCluster> clusters;
     private final Engine engine;
@@ -46,7 +46,7 @@ final class BotWithBothChats implements AutoCloseable {
         slack.forgetsWhatIsAcknowledged();
         discord = FakeDiscord.start(new WallClock());
         fill(incidents);
-        journal = SqliteJournal.open(record);
+        journal = SqliteAuditRecord.open(record);
         store = journal.store();
         clusters = incidents.stream()
                 .map(incident -> new BusyCluster(

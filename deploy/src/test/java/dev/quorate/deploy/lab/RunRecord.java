@@ -6,8 +6,8 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.record.RunHistory;
-import dev.quorate.journal.SqlJournal;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.SqliteAuditRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 
 /// The record of a bot's one run, read from outside while the bot writes it.
 final class RunRecord implements AutoCloseable {
-    private final SqlJournal journal;
+    private final SqlAuditRecord journal;
 
     RunRecord(Path store) {
-        this(SqliteJournal.openForReading(store));
+        this(SqliteAuditRecord.openForReading(store));
     }
 
     /// Takes ownership of the journal and closes it at the end.
-    RunRecord(SqlJournal journal) {
+    RunRecord(SqlAuditRecord journal) {
         this.journal = journal;
     }
 

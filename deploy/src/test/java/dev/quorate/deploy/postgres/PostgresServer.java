@@ -1,8 +1,8 @@
 package dev.quorate.deploy.postgres;
 
 import dev.quorate.core.testing.Await;
-import dev.quorate.journal.PostgresqlAddress;
-import dev.quorate.journal.PostgresqlJournal;
+import dev.quorate.store.PostgresqlAddress;
+import dev.quorate.store.PostgresqlAuditRecord;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,8 +75,8 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /// Opens the bots' journal for reading.
-    public PostgresqlJournal reading() {
-        return PostgresqlJournal.openForReading(address(), PASSWORD, Optional.empty());
+    public PostgresqlAuditRecord reading() {
+        return PostgresqlAuditRecord.openForReading(address(), PASSWORD, Optional.empty());
     }
 
     public PostgresqlAddress address() {

@@ -10,9 +10,9 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
-import dev.quorate.journal.SealedEvent;
-import dev.quorate.journal.SqliteJournal;
-import dev.quorate.journal.Verification;
+import dev.quorate.store.SqliteAuditRecord;
+import dev.quorate.store.table.RecordVerification;
+import dev.quorate.store.table.SealedEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +33,11 @@ final class ExportTest {
     @TempDir
     Path temporary;
 
-    private SqliteJournal journal;
+    private SqliteAuditRecord journal;
 
     @BeforeEach
     void a_record() {
-        journal = SqliteJournal.open(temporary.resolve("quorate.db"));
+        journal = SqliteAuditRecord.open(temporary.resolve("quorate.db"));
         RecordedRun.writeTo(journal);
     }
 
@@ -83,16 +83,16 @@ final class ExportTest {
 
     @Test
     void the_json_is_verified_without_the_store() throws Exception {
-        var end = ((Verification.Whole) journal.verify(Optional.empty())).last();
-        assertThat(verified(json(), Optional.of(end))).isEqualTo(new Verification.Whole(end));
+        var end = ((RecordVerification.Intact) journal.verify(Optional.empty())).last();
+        assertThat(verified(json(), Optional.of(end))).isEqualTo(new RecordVerification.Intact(end));
     }
 
     @Test
     void a_run_that_this_version_cannot_read_is_verified_as_it_is_stored() throws Exception {
-        var end = ((Verification.Whole) journal.verify(Optional.empty())).last();
+        var end = ((RecordVerification.Intact) journal.verify(Optional.empty())).last();
         var stored = RunExport.unreadableRunToJson(
                 journal, RecordedRun.RUN, new AuditRecord.StoreException("this version knows no kind"));
-        assertThat(verified(stored.toPrettyString(), Optional.of(end))).isEqualTo(new Verification.Whole(end));
+        assertThat(verified(stored.toPrettyString(), Optional.of(end))).isEqualTo(new RecordVerification.Intact(end));
     }
 
     @Test
@@ -107,7 +107,7 @@ final class ExportTest {
                 var changed = json.substring(0, at) + (json.charAt(at) == '7' ? '8' : '7') + json.substring(at + 1);
                 assertThat(verified(changed, Optional.empty()))
                         .as("character %d, %s", at, json.substring(Math.max(0, at - 30), at + 1))
-                        .isInstanceOf(Verification.Broken.class);
+                        .isInstanceOf(RecordVerification.Broken.class);
             }
         }
     }
@@ -119,7 +119,7 @@ final class ExportTest {
         var cut = json.substring(0, last) + json.substring(json.indexOf("} ]", last));
         assertThat(verified(cut, Optional.empty()))
                 .isInstanceOfSatisfying(
-                        Verification.Broken.class,
+                        RecordVerification.Broken.class,
                         broken -> assertThat(broken.first()).contains("Events are missing after"));
     }
 
@@ -127,15 +127,15 @@ final class ExportTest {
     @Test
     void an_export_whose_end_was_cut_off_together_with_its_checkpoint_is_found_by_the_one_that_was_posted()
             throws Exception {
-        var end = ((Verification.Whole) journal.verify(Optional.empty())).last();
+        var end = ((RecordVerification.Intact) journal.verify(Optional.empty())).last();
         var shorter = new RunExport(
                 journal.entries(RecordedRun.RUN),
-                journal.sealed(RecordedRun.RUN).subList(0, (int) end.position() - 1));
+                journal.listSealedEvents(RecordedRun.RUN).subList(0, (int) end.position() - 1));
         var cut = shorter.toJson().toPrettyString();
-        assertThat(verified(cut, Optional.empty())).isInstanceOf(Verification.Whole.class);
+        assertThat(verified(cut, Optional.empty())).isInstanceOf(RecordVerification.Intact.class);
         assertThat(verified(cut, Optional.of(end)))
                 .isInstanceOfSatisfying(
-                        Verification.Broken.class,
+                        RecordVerification.Broken.class,
                         broken -> assertThat(broken.first())
                                 .contains("holds no event at " + end.position())
                                 .contains("Its end was cut off"));
@@ -154,13 +154,13 @@ final class ExportTest {
             posted.set(end.toShortText());
             return List.of();
         });
-        var events = journal.sealed(run);
+        var events = journal.listSealedEvents(run);
         var forged = List.of(events.getFirst(), byAnother(events.get(1)), events.getLast());
         assertThat(verified(stored(run, events), AuditCheckpoint.parse(posted.get())))
-                .isInstanceOf(Verification.Whole.class);
+                .isInstanceOf(RecordVerification.Intact.class);
         assertThat(verified(stored(run, forged), AuditCheckpoint.parse(posted.get())))
                 .isInstanceOfSatisfying(
-                        Verification.Broken.class,
+                        RecordVerification.Broken.class,
                         broken -> assertThat(broken.first())
                                 .isEqualTo("An event before event 3 does not match the checkpoint."));
     }
@@ -207,31 +207,32 @@ final class ExportTest {
                 + json.substring(second, third)
                 + json.substring(first, second)
                 + json.substring(third);
-        assertThat(verified(exchanged, Optional.empty())).isInstanceOf(Verification.Broken.class);
+        assertThat(verified(exchanged, Optional.empty())).isInstanceOf(RecordVerification.Broken.class);
         var renamed =
                 json.replaceFirst("\"run\" : \"" + RecordedRun.RUN + "\"", "\"run\" : \"20261122-021142-00000000\"");
-        assertThat(verified(renamed, Optional.empty())).isInstanceOf(Verification.Broken.class);
-        assertThat(verified(json + "{}", Optional.empty())).isInstanceOf(Verification.Broken.class);
+        assertThat(verified(renamed, Optional.empty())).isInstanceOf(RecordVerification.Broken.class);
+        assertThat(verified(json + "{}", Optional.empty())).isInstanceOf(RecordVerification.Broken.class);
     }
 
     @Test
     void what_is_no_export_says_how_to_make_one() throws Exception {
         assertThat(verified("{}", Optional.empty()))
                 .isInstanceOfSatisfying(
-                        Verification.Broken.class,
+                        RecordVerification.Broken.class,
                         broken -> assertThat(broken.first()).contains("quorate record export RUN --format json"));
-        assertThat(verified("{", Optional.empty())).isEqualTo(new Verification.Broken("It is not complete JSON."));
+        assertThat(verified("{", Optional.empty()))
+                .isEqualTo(new RecordVerification.Broken("It is not complete JSON."));
     }
 
     private RunExport paper() {
-        return new RunExport(journal.entries(RecordedRun.RUN), journal.sealed(RecordedRun.RUN));
+        return new RunExport(journal.entries(RecordedRun.RUN), journal.listSealedEvents(RecordedRun.RUN));
     }
 
     private String json() {
         return paper().toJson().toPrettyString();
     }
 
-    private Verification verified(String json, Optional<AuditCheckpoint> witness) throws IOException {
+    private RecordVerification verified(String json, Optional<AuditCheckpoint> witness) throws IOException {
         return ExportVerifier.verify(Files.writeString(temporary.resolve("run.json"), json), witness);
     }
 

@@ -9,8 +9,8 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.run.AuditCheckpoint;
-import dev.quorate.journal.SqliteJournal;
-import dev.quorate.journal.Verification;
+import dev.quorate.store.SqliteAuditRecord;
+import dev.quorate.store.table.RecordVerification;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,16 +29,16 @@ final class IncidentExportTest {
     private static final String EVIL = "<script>alert(1)</script> `[x](http://e)";
 
     @AutoClose
-    private final SqliteJournal journal;
+    private final SqliteAuditRecord journal;
 
     private final Path file;
     private final AuditCheckpoint endOfRun;
 
     IncidentExportTest(@TempDir Path folder) {
         file = folder.resolve("export.json");
-        journal = SqliteJournal.open(folder.resolve("quorate.db"));
+        journal = SqliteAuditRecord.open(folder.resolve("quorate.db"));
         RecordedRun.writeTo(journal);
-        endOfRun = journal.end();
+        endOfRun = journal.lastCheckpoint();
         var ended = RecordedRun.ASKED.plusSeconds(3600);
         Incident.of(ID, BEGAN, new IncidentEvent.Opened("prod-eu", "members", List.of("console:ops"), BEGAN))
                 .with(
@@ -111,10 +111,11 @@ final class IncidentExportTest {
 
     @Test
     void the_json_export_verifies_also_against_the_checkpoint_of_its_plan() throws IOException {
-        assertThat(verified(json(), Optional.empty())).isEqualTo(new Verification.Whole(journal.end()));
-        assertThat(verified(json(), Optional.of(endOfRun))).isInstanceOf(Verification.Whole.class);
+        assertThat(verified(json(), Optional.empty()))
+                .isEqualTo(new RecordVerification.Intact(journal.lastCheckpoint()));
+        assertThat(verified(json(), Optional.of(endOfRun))).isInstanceOf(RecordVerification.Intact.class);
         assertThat(verified(json(), Optional.of(new AuditCheckpoint(endOfRun.position(), "0".repeat(64)))))
-                .isInstanceOf(Verification.Broken.class);
+                .isInstanceOf(RecordVerification.Broken.class);
     }
 
     @Test
@@ -124,7 +125,7 @@ final class IncidentExportTest {
         var otherApprover =
                 withoutPlan.deepCopy().set("plans", new ObjectMapper().readTree(plans.replace("bob", "eve")));
         for (var changed : List.of(json().replace("carol", "eve"), otherApprover.toString(), withoutPlan.toString())) {
-            assertThat(verified(changed, Optional.empty())).isInstanceOf(Verification.Broken.class);
+            assertThat(verified(changed, Optional.empty())).isInstanceOf(RecordVerification.Broken.class);
         }
     }
 
@@ -132,7 +133,7 @@ final class IncidentExportTest {
         return String.join("\n", IncidentExport.toJson(journal, ID));
     }
 
-    private Verification verified(String text, Optional<AuditCheckpoint> witness) throws IOException {
+    private RecordVerification verified(String text, Optional<AuditCheckpoint> witness) throws IOException {
         return ExportVerifier.verify(Files.writeString(file, text), witness);
     }
 }

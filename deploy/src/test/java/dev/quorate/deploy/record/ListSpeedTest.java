@@ -7,7 +7,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class ListSpeedTest {
                 two.focus(),
                 two.remarks(),
                 steps);
-        try (var journal = SqliteJournal.open(folder.resolve("quorate.db"))) {
+        try (var journal = SqliteAuditRecord.open(folder.resolve("quorate.db"))) {
             for (var number = 0; number < RUNS; number++) {
                 var run = new RunId("20261122-021142-%08x".formatted(number));
                 journal.append(

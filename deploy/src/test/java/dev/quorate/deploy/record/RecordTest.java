@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -24,11 +24,11 @@ final class RecordTest {
     @TempDir
     Path temporary;
 
-    private SqliteJournal journal;
+    private SqliteAuditRecord journal;
 
     @BeforeEach
     void a_record() {
-        journal = SqliteJournal.open(temporary.resolve("quorate.db"));
+        journal = SqliteAuditRecord.open(temporary.resolve("quorate.db"));
     }
 
     @AfterEach

@@ -10,7 +10,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.journal.PostgresqlJournal;
+import dev.quorate.store.PostgresqlAuditRecord;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ final class ForgedVoteTest {
         }
     }
 
-    private static RunProgress newest(PostgresqlJournal record) {
+    private static RunProgress newest(PostgresqlAuditRecord record) {
         return RunProgress.of(record.entries(record.runs().getFirst()));
     }
 
@@ -60,7 +60,7 @@ final class ForgedVoteTest {
     }
 
     /// What other consoles read.
-    private static long told(PostgresqlJournal record) {
+    private static long told(PostgresqlAuditRecord record) {
         return record.outbox().pending("console", 0, 1000).stream()
                 .filter(entry -> entry.outgoing().notice().text().contains("past the bots"))
                 .count();

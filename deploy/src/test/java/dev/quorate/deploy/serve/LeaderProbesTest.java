@@ -12,7 +12,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.http.monitoring.LeaderResources;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -60,7 +60,7 @@ final class LeaderProbesTest {
 
     @Test
     void a_chats_backlog_is_counted_in_the_store() {
-        try (var journal = SqliteJournal.open(folder.resolve("quorate.db"))) {
+        try (var journal = SqliteAuditRecord.open(folder.resolve("quorate.db"))) {
             var oldest = Instant.parse("2026-11-22T02:00:00Z");
             var one = new Outbox.Outgoing(new Place("slack:C1", ""), new Notice.Answered("late"));
             journal.outbox().put(oldest, List.of(one));

@@ -6,7 +6,7 @@ import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.journal.SqliteJournal;
+import dev.quorate.store.SqliteAuditRecord;
 
 /// The parts of `quorate serve`, with defaults for what a test does not care about.
 final class ServeParts {
@@ -18,7 +18,7 @@ final class ServeParts {
 
     static OpenStore openSqlite(Configuration configuration) {
         var store = (StoreSettings.Sqlite) configuration.store();
-        return OpenStore.forSingleBot(store, SqliteJournal.open(store.file()));
+        return OpenStore.forSingleBot(store, SqliteAuditRecord.open(store.file()));
     }
 
     static Bot bot(Configuration configuration, OpenStore store, ClusterConnector clusterConnector, Clock clock) {

@@ -19,10 +19,10 @@ import dev.quorate.deploy.serve.ServedBot.Said;
 import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.journal.LeaseTiming;
-import dev.quorate.journal.MonotonicClock;
-import dev.quorate.journal.PostgresqlJournal;
-import dev.quorate.journal.Standby;
+import dev.quorate.store.LeaseCandidate;
+import dev.quorate.store.LeaseTiming;
+import dev.quorate.store.MonotonicClock;
+import dev.quorate.store.PostgresqlAuditRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class StandbyConsolesTest {
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, new SystemClock());
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private PostgresServer database;
-    private PostgresqlJournal record;
+    private PostgresqlAuditRecord record;
 
     @BeforeEach
     void begin() {
@@ -118,15 +118,15 @@ final class StandbyConsolesTest {
     /// The leader's lease runs out. The other bot's own is so long that it leads only once the lease is given back.
     @Test
     void while_nobody_leads_whoever_types_is_told_at_once_and_nothing_of_it_is_done_later() {
-        var ghost = open(Standby.at(
+        var ghost = open(LeaseCandidate.connect(
                 database.address(), PostgresServer.PASSWORD, Optional.empty(), "ghost", ENDLESS, new Wall()));
-        var term = ghost.lead().orElseThrow();
+        var term = ghost.tryLead().orElseThrow();
         var bea = standingBy("bea", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
         var early = bea.says("alice", ASK);
         Await.until("what is kept for it", () -> !record.inbox().unclaimed().isEmpty());
         letTheLeaseRunOut();
         assertThat(ends(bea.says("alice", ASK), 1)).contains("no other bot is active", "kept nothing of it");
-        term.giveBack();
+        term.releaseLease();
         assertThat(ends(early, 3)).contains("restarted before it answered; ask again");
         Await.until("a new leader", () -> bea.leadership() == 1);
         assertThat(record.inbox().unclaimed()).isEmpty();

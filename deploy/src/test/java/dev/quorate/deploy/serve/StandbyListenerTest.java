@@ -15,7 +15,7 @@ import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.journal.PostgresqlJournal;
+import dev.quorate.store.PostgresqlAuditRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -47,7 +47,7 @@ final class StandbyListenerTest {
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, new SystemClock());
     private FakeSlack slack;
     private PostgresServer database;
-    private PostgresqlJournal record;
+    private PostgresqlAuditRecord record;
     private URI leading;
     private URI standingBy;
     private ServedBot ada;

@@ -15,7 +15,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.journal.Verification;
+import dev.quorate.store.table.RecordVerification;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -122,7 +122,7 @@ final class StoreOutageTest {
         try (var record = database.reading()) {
             assertThat(RunProgress.of(record.entries(record.runs().getFirst())).state())
                     .isEqualTo(RunState.DONE);
-            assertThat(record.verify(Optional.empty())).isInstanceOf(Verification.Whole.class);
+            assertThat(record.verify(Optional.empty())).isInstanceOf(RecordVerification.Intact.class);
         }
     }
 

@@ -8,10 +8,10 @@ import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
-import dev.quorate.journal.SqliteJournal;
-import dev.quorate.journal.Verification;
 import dev.quorate.runbooks.stage.AwayChat;
 import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.store.SqliteAuditRecord;
+import dev.quorate.store.table.RecordVerification;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +33,7 @@ final class WitnessTest {
 
     @Test
     void the_end_of_a_run_is_told_in_the_witness_rooms_and_the_log_with_a_checkpoint_that_fits() throws Exception {
-        try (var journal = SqliteJournal.open(temporary.resolve("quorate.db"));
+        try (var journal = SqliteAuditRecord.open(temporary.resolve("quorate.db"));
                 var bot = start(journal, List.of("console:ops", "console:audit", "slack:C0AUDIT"))) {
             var plan = bot.plan("replace member 10.0.1.2 because its disk died");
             assertThat(log).isEmpty();
@@ -58,13 +58,14 @@ final class WitnessTest {
             assertThat(parts.matches()).isTrue();
             assertThat(journal.openRuns()).isEmpty();
             assertThat(parts.group(2)).isEqualTo(journal.runs().getFirst().value());
-            assertThat(journal.verify(AuditCheckpoint.parse(parts.group(1)))).isInstanceOf(Verification.Whole.class);
+            assertThat(journal.verify(AuditCheckpoint.parse(parts.group(1))))
+                    .isInstanceOf(RecordVerification.Intact.class);
             assertThat(journal.verify(Optional.of(new AuditCheckpoint(2, "0".repeat(32)))))
-                    .isNotInstanceOf(Verification.Whole.class);
+                    .isNotInstanceOf(RecordVerification.Intact.class);
         }
     }
 
-    private RehearsalBot start(SqliteJournal journal, List<String> witnesses) {
+    private RehearsalBot start(SqliteAuditRecord journal, List<String> witnesses) {
         var bot = RehearsalBot.unstarted("prod-eu", RehearsalBot.START);
         bot.cluster.kill(2);
         bot.configuration.store(journal.store()).witness(new CheckpointRecipients(witnesses, log::add));

@@ -8,7 +8,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.WatchSettings;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ final class ReleasedCareTest {
         ReleasedStore.inPostgresql(RELEASE, folder, this::isWholeAndGoesOn);
     }
 
-    private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
+    private void isWholeAndGoesOn(SqlAuditRecord journal) throws Exception {
         assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
                 .isEmpty();
         assertThat(journal.runs())
@@ -74,13 +74,13 @@ final class ReleasedCareTest {
                 .isEmpty();
     }
 
-    private static List<Notice> notices(SqlJournal journal) {
+    private static List<Notice> notices(SqlAuditRecord journal) {
         return journal.outbox().pending("slack", 0, 1000).stream()
                 .map(entry -> entry.outgoing().notice())
                 .toList();
     }
 
-    private static List<Notice.Incident> incidents(SqlJournal journal) {
+    private static List<Notice.Incident> incidents(SqlAuditRecord journal) {
         return notices(journal).stream()
                 .filter(Notice.Incident.class::isInstance)
                 .map(Notice.Incident.class::cast)

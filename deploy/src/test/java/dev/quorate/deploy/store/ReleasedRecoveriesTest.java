@@ -7,7 +7,7 @@ import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ final class ReleasedRecoveriesTest {
         ReleasedStore.inPostgresql(RELEASE, folder, this::isWholeAndGoesOn);
     }
 
-    private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
+    private void isWholeAndGoesOn(SqlAuditRecord journal) throws Exception {
         assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
                 .isEmpty();
         assertThat(journal.runs())

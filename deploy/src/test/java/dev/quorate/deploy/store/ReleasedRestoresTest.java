@@ -10,7 +10,7 @@ import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.recording.LineageReader;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
-import dev.quorate.journal.SqlJournal;
+import dev.quorate.store.SqlAuditRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class ReleasedRestoresTest {
         ReleasedStore.inPostgresql(RELEASE, folder, this::isWholeAndGoesOn);
     }
 
-    private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
+    private void isWholeAndGoesOn(SqlAuditRecord journal) throws Exception {
         assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
                 .isEmpty();
         assertThat(journal.runs())
@@ -70,7 +70,7 @@ final class ReleasedRestoresTest {
                 .isEmpty();
     }
 
-    private static void knowsBothIds(SqlJournal journal, String cluster) {
+    private static void knowsBothIds(SqlAuditRecord journal, String cluster) {
         var restored = ReleasedStore.newest(journal, cluster).request().plan().clusterId();
         var pinned = new Inventory(new ClusterName(cluster), List.of(), List.of(), List.of(), Optional.of(FIRST));
 

@@ -20,10 +20,10 @@ import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.journal.SqlJournal;
-import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.stage.AwayChat;
 import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,14 +59,14 @@ final class ReleasedStore {
     }
 
     interface Use {
-        void of(SqlJournal journal) throws Exception;
+        void of(SqlAuditRecord journal) throws Exception;
     }
 
     static void inSqlite(String release, Path folder, Use use) throws Exception {
         var file = Files.write(folder.resolve("quorate.db"), bytes(release, "quorate.db.gz"));
         var key = Files.write(folder.resolve("quorate.db.key"), bytes(release, "signing.txt"));
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-        try (var journal = SqliteJournal.open(file)) {
+        try (var journal = SqliteAuditRecord.open(file)) {
             use.of(journal);
         }
     }
@@ -84,26 +84,26 @@ final class ReleasedStore {
         }
     }
 
-    static void isDone(SqlJournal journal, String cluster) {
+    static void isDone(SqlAuditRecord journal, String cluster) {
         Await.until("the run on " + cluster, () -> newest(journal, cluster).state() == RunState.DONE);
     }
 
-    static RunProgress newest(SqlJournal journal, String cluster) {
+    static RunProgress newest(SqlAuditRecord journal, String cluster) {
         return RunProgress.of(
                 journal.entries(journal.runs(new ClusterName(cluster)).getFirst()));
     }
 
     /// Recovers on the clusters as the old bot left them, a minute after it was killed.
-    static Engine served(Path folder, SqlJournal journal) throws IOException {
+    static Engine served(Path folder, SqlAuditRecord journal) throws IOException {
         return served("released-store", folder, journal);
     }
 
     /// `release` is the folder among the resources.
-    static Engine served(String release, Path folder, SqlJournal journal) throws IOException {
+    static Engine served(String release, Path folder, SqlAuditRecord journal) throws IOException {
         return served(release, folder, journal, WatchSettings.OFF, new SettableClock(SOON_AFTER));
     }
 
-    static Engine served(String release, Path folder, SqlJournal journal, WatchSettings watch, Clock clock)
+    static Engine served(String release, Path folder, SqlAuditRecord journal, WatchSettings watch, Clock clock)
             throws IOException {
         var watched = new ArrayList<ClusterPorts>();
         for (var name : CLUSTERS) {

@@ -9,9 +9,9 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.journal.SqlJournal;
-import dev.quorate.journal.SqliteJournal;
-import dev.quorate.journal.Verification;
+import dev.quorate.store.SqlAuditRecord;
+import dev.quorate.store.SqliteAuditRecord;
+import dev.quorate.store.table.RecordVerification;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,10 +39,10 @@ final class ReleasedStoreTest {
     @Test
     void a_released_sqlite_file_opens_whole_and_its_runs_go_on() throws Exception {
         var file = Files.write(folder.resolve("quorate.db"), ReleasedStore.bytes("quorate.db.gz"));
-        try (var reading = SqliteJournal.openForReading(file)) {
+        try (var reading = SqliteAuditRecord.openForReading(file)) {
             isReadBeforeABotOfTodayStarts(reading);
         }
-        try (var journal = SqliteJournal.open(file)) {
+        try (var journal = SqliteAuditRecord.open(file)) {
             isWholeAndGoesOn(journal);
         }
     }
@@ -68,14 +68,14 @@ final class ReleasedStoreTest {
         }
     }
 
-    private static void isReadBeforeABotOfTodayStarts(SqlJournal journal) {
-        assertThat(journal.verify(Optional.empty())).isInstanceOf(Verification.Whole.class);
+    private static void isReadBeforeABotOfTodayStarts(SqlAuditRecord journal) {
+        assertThat(journal.verify(Optional.empty())).isInstanceOf(RecordVerification.Intact.class);
         assertThat(journal.runs())
                 .hasSize(4)
                 .allSatisfy(run -> assertThat(journal.entries(run)).isNotEmpty());
     }
 
-    private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
+    private void isWholeAndGoesOn(SqlAuditRecord journal) throws Exception {
         assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
                 .isEmpty();
         assertThat(journal.runs())

@@ -27,8 +27,8 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.kept.KeptCluster;
-import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ final class ReleasedThreadsTest {
 
     @Test
     void open_runs_go_on_in_their_threads_and_nothing_is_told_twice() throws Exception {
-        try (var journal = SqliteJournal.open(unpacked("quorate.db.gz", "quorate.db"));
+        try (var journal = SqliteAuditRecord.open(unpacked("quorate.db.gz", "quorate.db"));
                 var slack = slack();
                 var discord = discord();
                 var engine = engine(journal.store());

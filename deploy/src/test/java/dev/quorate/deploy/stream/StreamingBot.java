@@ -18,10 +18,10 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.ssh.SshSettings;
-import dev.quorate.journal.SpoolFolder;
-import dev.quorate.journal.SqliteJournal;
-import dev.quorate.journal.StateDisk;
 import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.store.SqliteAuditRecord;
+import dev.quorate.store.file.SpoolFolder;
+import dev.quorate.store.file.StoreDisk;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.nio.file.Path;
@@ -69,11 +69,11 @@ final class StreamingBot {
         var keys = Path.of(arguments[1]);
         var ssh = new SshSettings(
                 "root", keys.resolve("key"), keys.resolve("known_hosts"), Integer.parseInt(arguments[2]), Map.of());
-        try (var record = SqliteJournal.open(own.resolve("quorate.db"));
+        try (var record = SqliteAuditRecord.open(own.resolve("quorate.db"));
                 var hosts = new SshHosts(ssh, new HeldClock())) {
             var kept = record.store();
-            var disk = new StateDisk(own);
-            var store = new Store(kept.journal(), kept.outbox(), kept.inbox(), disk, SpoolFolder.below(own, disk));
+            var disk = new StoreDisk(own);
+            var store = new Store(kept.journal(), kept.outbox(), kept.inbox(), disk, SpoolFolder.inFolder(own, disk));
             new StreamingBot(store, hosts, arguments[3], Long.parseLong(arguments[4])).live();
         }
         Runtime.getRuntime().exit(0);

@@ -1,0 +1,120 @@
+package dev.quorate.store;
+
+import dev.quorate.core.incident.IncidentEntry;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunId;
+import dev.quorate.store.json.EventCodec;
+import dev.quorate.store.json.StrictJson;
+import dev.quorate.store.table.RunTables;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jdbi.v3.core.Jdbi;
+
+/// The incidents. They share the tables of the runs, so one chain of hashes, the backups and `verify` cover both. Only
+/// the id tells them apart, because the hashes cover it.
+final class IncidentTables implements IncidentRecord {
+    /// Stands before the cluster's name. An older release then finds no incident among a cluster's runs, and it takes
+    /// one that ends with `closed` for a run that is over. So it can still use the store.
+    private static final String CLUSTER = "incident/";
+
+    private final StrictJson<IncidentEvent> json = new StrictJson<>(IncidentEvent.class, "the event");
+    private final Jdbi database;
+    private final RunTables rows;
+    private final SqlAuditRecord record;
+
+    IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) {
+        this.database = database;
+        this.rows = rows;
+        this.record = record;
+    }
+
+    @Override
+    public void append(IncidentEntry entry) {
+        var id = new RunId(entry.incident().value());
+        var where = EventCodec.describeEvent(id, entry.sequence());
+        if ((entry.sequence() == 1) != (entry.event() instanceof IncidentEvent.Opened)) {
+            throw new StoreException(where + " cannot be written: an incident begins with its only opening");
+        }
+        var body = json.write(where, entry.event());
+        var end = record.write(() -> database.inTransaction(transaction -> {
+            RunTables.requireNext(transaction, id, entry.sequence());
+            if (entry.event() instanceof IncidentEvent.Opened opened) {
+                RunTables.insertRun(transaction, id, CLUSTER + opened.cluster(), new Place("", ""), "");
+            }
+            return rows.insertSealed(
+                    transaction, id, entry.sequence(), entry.at(), entry.event().getClass(), body);
+        }));
+        record.advanceBookmark(end);
+    }
+
+    @Override
+    public List<IncidentEntry> entries(IncidentId incident) {
+        var id = new RunId(incident.value());
+        return record.query(() -> {
+            var stored = rows.readStoredEvents(id);
+            var entries = new ArrayList<IncidentEntry>();
+            for (var row : stored) {
+                var event = row.parseEvent(
+                        entries.size() + 1, body -> json.read(EventCodec.describeEvent(id, row.sequence()), body));
+                entries.add(new IncidentEntry(incident, row.sequence(), row.parseTime(), event));
+            }
+            rows.requireSigned(id, stored);
+            if (entries.isEmpty()
+                    ? isListed(incident)
+                    : !(entries.getFirst().event() instanceof IncidentEvent.Opened)) {
+                throw new StoreException(incident + " cannot be believed: its opening is missing");
+            }
+            return List.copyOf(entries);
+        });
+    }
+
+    private boolean isListed(IncidentId incident) {
+        return !queryIds("and r.id = :id", Map.of("id", incident.value())).isEmpty();
+    }
+
+    @Override
+    public List<IncidentId> all() {
+        return record.query(() -> queryIds("order by r.number desc", Map.of()));
+    }
+
+    @Override
+    public List<IncidentId> ofCluster(String cluster) {
+        return record.query(() ->
+                queryIds("and r.cluster = :cluster order by r.number desc", Map.of("cluster", CLUSTER + cluster)));
+    }
+
+    @Override
+    public List<IncidentId> openDuring(RunId run) {
+        return record.query(() ->
+                queryIds("""
+                    and r.cluster = (select :prefix || cluster from run where id = :run) and exists (
+                        select 1 from run_event e where e.run_id = r.id and e.kind = 'plan-asked' and e.body like :quoted)
+                    order by r.number\
+                    """, Map.of("prefix", CLUSTER, "run", run.value(), "quoted", "%\"value\":\"" + run + "\"%")));
+    }
+
+    /// Times are compared as text, which is right to the second.
+    @Override
+    public List<IncidentId> activeSince(Instant time) {
+        return record.query(() -> queryIds("""
+            and exists (select 1 from run_event e where e.run_id = r.id and (e.kind <> 'closed' or e.at > :time)
+                and e.sequence = (select max(sequence) from run_event where run_id = r.id))
+            order by r.number\
+            """, Map.of("time", time.toString())));
+    }
+
+    private List<IncidentId> queryIds(String rest, Map<String, String> values) {
+        return database.withHandle(
+                handle -> handle.createQuery("select r.id from run r where " + RunTables.IS_INCIDENT + " " + rest)
+                        .bindMap(values)
+                        .mapTo(String.class)
+                        .map(IncidentId::new)
+                        .list());
+    }
+}

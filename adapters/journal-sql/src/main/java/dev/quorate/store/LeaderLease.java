@@ -1,0 +1,96 @@
+package dev.quorate.store;
+
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import java.time.Duration;
+import java.util.Optional;
+
+/// One bot's right to write and act while its heartbeats succeed. A lost lease is never regained.
+///
+/// A bot that was stalled for minutes detects the loss by its own clock before its next action. At the latest, it
+/// detects it by the epoch in the transaction of its next write.
+public final class LeaderLease {
+    private final LeaseTable table;
+    private final LeaseTable.Holder holder;
+    private final LeaseTiming leaseTiming;
+    private final MonotonicClock monotonic;
+    private Duration until;
+    private Optional<String> lost = Optional.empty();
+
+    /// - `taken`: the value of `monotonic` when the attempt to take the lease started
+    LeaderLease(
+            LeaseTable table,
+            LeaseTable.Holder holder,
+            LeaseTiming leaseTiming,
+            MonotonicClock monotonic,
+            Duration taken) {
+        this.table = table;
+        this.holder = holder;
+        this.leaseTiming = leaseTiming;
+        this.monotonic = monotonic;
+        this.until = taken.plus(leaseTiming.lease());
+    }
+
+    /// Returns the fencing token. Each owner's is higher than all earlier ones that the store knows.
+    public long epoch() {
+        return holder.epoch();
+    }
+
+    LeaseTable.Holder holder() {
+        return holder;
+    }
+
+    /// Whether this bot may act now.
+    public synchronized boolean isHeld() {
+        if (lost.isEmpty() && monotonic.upperBound().compareTo(until) >= 0) {
+            markLost("the lease ran out: no beat went through for "
+                    + leaseTiming.lease().toSeconds() + " s");
+        }
+        return lost.isEmpty();
+    }
+
+    /// Returns why the lease was lost, as text for people.
+    public synchronized String lossReason() {
+        return lost.orElse("it is held");
+    }
+
+    /// Call this several times within the lease's duration. If the store is down, the lease lasts until it expires.
+    public void renew() {
+        if (!isHeld()) {
+            return;
+        }
+        var began = monotonic.upperBound();
+        if (table.heartbeat(holder)) {
+            extend(began.plus(leaseTiming.lease()));
+        } else {
+            markLost("another bot leads");
+        }
+    }
+
+    private synchronized void extend(Duration end) {
+        // A heartbeat that returns after expiry renews nothing, because a standby may have taken over.
+        if (isHeld() && end.compareTo(until) > 0) {
+            until = end;
+        }
+    }
+
+    synchronized void markLost(String why) {
+        if (lost.isEmpty()) {
+            lost = Optional.of(why);
+        }
+    }
+
+    void requireHeld(PostgresqlAddress store) {
+        if (!isHeld()) {
+            throw lostException(store);
+        }
+    }
+
+    StoreException lostException(PostgresqlAddress store) {
+        return new StoreException("this bot does not lead in the store " + store + " any more: " + lossReason());
+    }
+
+    boolean release() {
+        markLost("it was given back");
+        return table.release(holder);
+    }
+}

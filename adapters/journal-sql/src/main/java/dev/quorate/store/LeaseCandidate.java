@@ -1,0 +1,156 @@
+package dev.quorate.store;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.quorate.core.port.store.Store;
+import dev.quorate.store.file.SharedSigningKey;
+import dev.quorate.store.table.NulReplacer;
+import dev.quorate.store.table.RowSigner;
+import dev.quorate.store.table.SigningTable;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
+
+/// A bot that waits to lead. It times the leader's heartbeat with its own clock, and takes over when the heartbeat has
+/// stopped for the length of the leader's lease plus the longest call.
+public final class LeaseCandidate implements AutoCloseable {
+    private final PostgresqlAddress address;
+    private final HikariDataSource pool;
+    private final SchemaMigrator schema;
+    private final LeaseTable leases;
+    private final Optional<SharedSigningKey> key;
+    private final RowSigner signatures;
+    private final String owner;
+    private final LeaseTiming leaseTiming;
+    private final MonotonicClock monotonic;
+    private volatile Optional<Heartbeat> seen = Optional.empty();
+
+    /// - `since`: the value of `monotonic` when the row was first seen in this state
+    private record Heartbeat(LeaseTable.Row row, Duration since) {}
+
+    private LeaseCandidate(
+            PostgresqlAddress address,
+            HikariDataSource pool,
+            SchemaMigrator schema,
+            Optional<SharedSigningKey> key,
+            String owner,
+            LeaseTiming leaseTiming,
+            MonotonicClock monotonic) {
+        this.address = address;
+        this.pool = pool;
+        this.schema = schema;
+        this.leases = new LeaseTable(Jdbi.create(pool));
+        this.key = key;
+        this.signatures = RowSigner.withKey(key.map(SharedSigningKey::secret));
+        this.owner = owner;
+        this.leaseTiming = leaseTiming;
+        this.monotonic = monotonic;
+    }
+
+    /// Creates the tables in an empty database. Refuses one that is not a store, that a newer Quorate wrote, that is
+    /// signed with another key, or whose server may lose acknowledged writes.
+    ///
+    /// - `owner`: a name that distinguishes this bot from the others
+    public static LeaseCandidate connect(
+            PostgresqlAddress address,
+            String password,
+            Optional<SharedSigningKey> key,
+            String owner,
+            LeaseTiming leaseTiming,
+            MonotonicClock monotonic) {
+        return PostgresqlErrors.runTranslating(address, () -> {
+            var pool = PostgresqlConnections.openPool(address, password, false);
+            var schema = SchemaMigrator.ofPostgresql(address.toString(), pool);
+            try {
+                PostgresqlConnections.requireDurability(address, pool);
+                schema.createOrCheck();
+                var leaseCandidate = new LeaseCandidate(address, pool, schema, key, owner, leaseTiming, monotonic);
+                leaseCandidate.requireSameKey();
+                return leaseCandidate;
+            } catch (SQLException | RuntimeException e) {
+                pool.close();
+                throw PostgresqlErrors.translate(address, e);
+            }
+        });
+    }
+
+    /// Tries once to lead, and returns the audit record on success. Throws StoreException if the store is down.
+    public Optional<PostgresqlAuditRecord> tryLead() {
+        return PostgresqlErrors.runTranslating(address, () -> {
+            var row = leases.read();
+            return isExpired(row) ? tryTakeOver(row) : Optional.empty();
+        });
+    }
+
+    /// Returns the store for messages that arrive while this bot stands by.
+    public Store store() {
+        return new StandbyAuditRecord(address, NulReplacer.install(Jdbi.create(pool)), signatures).store();
+    }
+
+    /// Returns the leader as of the last read of the lease. It is empty if nobody led, or if the leader's lease has
+    /// run out and nobody has taken over.
+    public Optional<String> leader() {
+        return seen.filter(beat -> !beat.row().isFree())
+                .filter(beat -> age(beat).compareTo(beat.row().trusted()) <= 0)
+                .map(beat -> beat.row().owner());
+    }
+
+    private boolean isExpired(LeaseTable.Row row) {
+        var beat = trackHeartbeat(row);
+        var trusted = row.trusted().compareTo(leaseTiming.lease()) > 0 ? row.trusted() : leaseTiming.lease();
+        return row.isFree() || age(beat).compareTo(trusted.plus(leaseTiming.longestCall())) > 0;
+    }
+
+    /// Counts from the end of the query, so that this bot never overestimates the heartbeat's age.
+    private Heartbeat trackHeartbeat(LeaseTable.Row row) {
+        var beat = seen.filter(known -> known.row().equals(row))
+                .orElseGet(() -> new Heartbeat(row, monotonic.lowerBound()));
+        seen = Optional.of(beat);
+        return beat;
+    }
+
+    private Duration age(Heartbeat beat) {
+        return monotonic.lowerBound().minus(beat.since());
+    }
+
+    /// Checks the tables before it takes the lease, because a newer bot may have led since this one started.
+    private synchronized Optional<PostgresqlAuditRecord> tryTakeOver(LeaseTable.Row row) {
+        try {
+            schema.createOrCheck();
+            requireSameKey();
+            var began = monotonic.upperBound();
+            if (!leases.tryAcquire(row, owner, leaseTiming.lease())) {
+                return Optional.empty();
+            }
+            var lease = new LeaderLease(
+                    leases, new LeaseTable.Holder(owner, row.epoch() + 1), leaseTiming, monotonic, began);
+            return Optional.of(openAsLeader(lease));
+        } catch (SQLException e) {
+            throw PostgresqlErrors.translate(address, e);
+        }
+    }
+
+    /// Tables created by an older version name no key, so they are not checked.
+    private void requireSameKey() {
+        if (schema.isCurrent()) {
+            new SigningTable(address.toString(), Jdbi.create(pool), signatures).requireSameKey();
+        }
+    }
+
+    private PostgresqlAuditRecord openAsLeader(LeaderLease lease) throws SQLException {
+        try {
+            schema.migrate();
+            var record = new PostgresqlAuditRecord(address, pool, signatures, Optional.of(lease));
+            key.ifPresent(record::sign);
+            return record;
+        } catch (SQLException | RuntimeException e) {
+            lease.release();
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+    }
+}

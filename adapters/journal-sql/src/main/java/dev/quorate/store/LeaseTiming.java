@@ -1,0 +1,18 @@
+package dev.quorate.store;
+
+import java.time.Duration;
+
+/// How long a bot stays leader without an answer from the store, and how long its last call may run after that.
+///
+/// - `lease`: this long after the last successful heartbeat, the leader stops writing and acting
+/// - `longestCall`: a call that started in time ends within this time; etcd gives up after 7 s
+public record LeaseTiming(Duration lease, Duration longestCall) {
+    /// An action waits 8 s for a membership call.
+    public static final Duration LONGEST_CALL = Duration.ofSeconds(10);
+
+    public static final Duration LEASE = Duration.ofSeconds(15);
+
+    public static LeaseTiming of(Duration lease) {
+        return new LeaseTiming(lease, LONGEST_CALL);
+    }
+}

@@ -1,0 +1,64 @@
+package dev.quorate.store;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+
+/// Opens a PostgreSQL database so that every wait has a timeout and acknowledged writes survive a power cut.
+final class PostgresqlConnections {
+    private static final String CONNECT_SECONDS = "5";
+    /// Longer than the server's own limit on a statement, so that the server is the one that answers.
+    private static final String ANSWER_SECONDS = "10";
+
+    private static final String JAVA_AUTHORITIES = "org.postgresql.ssl.DefaultJavaSSLFactory";
+    /// A bot that stalls during a write keeps the lease row locked. Without the last limit, no bot could lead until it
+    /// resumes.
+    private static final String LIMITS = "-c synchronous_commit=on -c lock_timeout=5s -c statement_timeout=8s"
+            + " -c idle_in_transaction_session_timeout=4s";
+    private static final int WAIT_MILLIS = 8_000;
+    private static final int CONNECTIONS = 6;
+
+    private PostgresqlConnections() {}
+
+    /// Opens the first connection right away, so that a wrong address is reported here.
+    static HikariDataSource openPool(PostgresqlAddress address, String password, boolean readOnly) {
+        var config = new HikariConfig();
+        config.setPoolName("journal");
+        config.setJdbcUrl(address.jdbcUrl());
+        config.setUsername(address.user());
+        config.setPassword(password);
+        config.addDataSourceProperty("ApplicationName", "quorate");
+        config.addDataSourceProperty("connectTimeout", CONNECT_SECONDS);
+        config.addDataSourceProperty("socketTimeout", ANSWER_SECONDS);
+        config.addDataSourceProperty("tcpKeepAlive", "true");
+        config.addDataSourceProperty("options", LIMITS);
+        config.addDataSourceProperty("sslmode", address.sslMode());
+        address.rootCertificate()
+                .ifPresentOrElse(
+                        file -> config.addDataSourceProperty("sslrootcert", file.toString()),
+                        () -> config.addDataSourceProperty("sslfactory", JAVA_AUTHORITIES));
+        config.setMaximumPoolSize(CONNECTIONS);
+        config.setMinimumIdle(1);
+        config.setConnectionTimeout(WAIT_MILLIS);
+        config.setReadOnly(readOnly);
+        return new HikariDataSource(config);
+    }
+
+    /// Refuses a server that could lose acknowledged writes in a power cut.
+    static void requireDurability(PostgresqlAddress address, DataSource source) throws SQLException {
+        try (var connection = source.getConnection();
+                var statement = connection.createStatement()) {
+            for (var setting : List.of("fsync", "full_page_writes")) {
+                try (var answer = statement.executeQuery("show " + setting)) {
+                    if (!answer.next() || !answer.getString(1).equals("on")) {
+                        throw new StoreException("the store " + address + " is on a server with " + setting
+                                + " switched off, which loses records when the power goes; switch it on");
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.quorate.store;
+
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationInfoService;
+import org.flywaydb.core.api.MigrationState;
+import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.exception.FlywayValidateException;
+
+/// Migrates the database schema to this program's version with Flyway, forward only.
+final class SchemaMigrator {
+    private static final String HISTORY = "schema_history";
+    private static final MigrationVersion SIGNATURES = MigrationVersion.fromVersion("4");
+    private static final Set<MigrationState> FROM_LATER =
+            EnumSet.of(MigrationState.FUTURE_SUCCESS, MigrationState.FUTURE_FAILED);
+
+    private final String store;
+    private final DataSource source;
+    private final String tables;
+    private final Flyway flyway;
+
+    /// - `store`: its name in messages
+    /// - `dialect`: the folder of the migrations that only this database gets
+    /// - `tables`: a query for the names of all tables
+    private SchemaMigrator(String store, DataSource source, String dialect, String tables) {
+        this.store = store;
+        this.source = source;
+        this.tables = tables;
+        this.flyway = Flyway.configure(SchemaMigrator.class.getClassLoader())
+                .dataSource(source)
+                .loggers("slf4j")
+                .table(HISTORY)
+                .locations("classpath:dev/quorate/journal/portable", "classpath:dev/quorate/journal/" + dialect)
+                .failOnMissingLocations(true)
+                .validateMigrationNaming(true)
+                .load();
+    }
+
+    static SchemaMigrator ofSqlite(Path file, DataSource source) {
+        return new SchemaMigrator(
+                file.toString(), source, "sqlite", "select name from sqlite_master where type = 'table'");
+    }
+
+    static SchemaMigrator ofPostgresql(String store, DataSource source) {
+        return new SchemaMigrator(
+                store, source, "postgresql", "select tablename from pg_tables where schemaname = current_schema()");
+    }
+
+    void migrate() throws SQLException {
+        requireOurTables();
+        requireNotNewer(flyway.info());
+        try {
+            flyway.migrate();
+        } catch (FlywayValidateException e) {
+            throw new StoreException("the tables of the store " + store + " are not as Quorate made them", e);
+        }
+    }
+
+    /// Checks the schema for reading, without migrating. A store that is not signed yet can be read as it is.
+    /// Returns whether it is current.
+    boolean checkReadable() throws SQLException {
+        requireOurTables();
+        var steps = flyway.info();
+        requireNotNewer(steps);
+        if (Arrays.stream(steps.pending())
+                .anyMatch(
+                        step -> step.getVersion() != null && !step.getVersion().equals(SIGNATURES))) {
+            throw new StoreException(
+                    "the store " + store + " was written by an older Quorate; start this one's bot on it once");
+        }
+        return steps.pending().length == 0;
+    }
+
+    boolean isCurrent() {
+        return flyway.info().pending().length == 0;
+    }
+
+    private void requireNotNewer(MigrationInfoService steps) {
+        if (Arrays.stream(steps.all()).anyMatch(step -> FROM_LATER.contains(step.getState()))) {
+            throw new StoreException(
+                    "the store " + store + " was written by a newer Quorate than this one; use that or a later one");
+        }
+    }
+
+    /// For a bot that does not lead yet. Creates the tables in an empty database; the leader migrates older ones.
+    void createOrCheck() throws SQLException {
+        if (listTables().isEmpty()) {
+            migrate();
+        } else {
+            requireOurTables();
+            requireNotNewer(flyway.info());
+        }
+    }
+
+    /// Refuses a database that this version cannot migrate, and an empty one.
+    void requireKnown() throws SQLException {
+        if (!listTables().contains(HISTORY)) {
+            throw new StoreException(store + " is not a store of Quorate");
+        }
+        requireNotNewer(flyway.info());
+    }
+
+    private void requireOurTables() throws SQLException {
+        var names = listTables();
+        if (!names.isEmpty() && !names.contains(HISTORY)) {
+            throw new StoreException("the store " + store + " is a database of another program");
+        }
+    }
+
+    private List<String> listTables() throws SQLException {
+        try (var connection = source.getConnection();
+                var statement = connection.createStatement();
+                var answer = statement.executeQuery(tables)) {
+            var names = new ArrayList<String>();
+            while (answer.next()) {
+                names.add(answer.getString(1));
+            }
+            return names;
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package dev.quorate.store;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.quorate.core.port.store.Store;
+import dev.quorate.store.file.PrivateFiles;
+import dev.quorate.store.file.SigningKeyFile;
+import dev.quorate.store.file.StoreDisk;
+import dev.quorate.store.file.WriterLock;
+import dev.quorate.store.table.RowSigner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.Jdbi;
+
+/// The audit record in one file of SQLite. One process writes the file; others may read it meanwhile.
+public final class SqliteAuditRecord extends SqlAuditRecord {
+    private final Path file;
+    private final HikariDataSource pool;
+    private final Optional<WriterLock> writerLock;
+    private final CompletableFuture<String> failure = new CompletableFuture<>();
+
+    private SqliteAuditRecord(Path file, HikariDataSource pool, RowSigner signatures, Optional<WriterLock> writerLock) {
+        super(Jdbi.create(pool), signatures);
+        this.file = file;
+        this.pool = pool;
+        this.writerLock = writerLock;
+    }
+
+    /// For the bot. Makes the file (0600) and its directory (0700) where they are missing, and brings an older
+    /// schema up to date. Refuses a file that another process writes, that is damaged, or that is not a store.
+    public static SqliteAuditRecord open(Path file) {
+        try {
+            PrivateFiles.makeDirectory(PrivateFiles.parentOf(file));
+            var writerLock = WriterLock.acquire(file);
+            try {
+                return openLocked(file, writerLock);
+            } catch (IOException | SQLException | RuntimeException e) {
+                writerLock.close();
+                throw e;
+            }
+        } catch (IOException | SQLException | RuntimeException e) {
+            throw SqliteErrors.translate(file, e);
+        }
+    }
+
+    private static SqliteAuditRecord openLocked(Path file, WriterLock writerLock) throws IOException, SQLException {
+        var isNew = PrivateFiles.createStoreFile(file);
+        try {
+            var source = SqliteFile.openForWriting(file);
+            SqliteFile.requireIntact(file, source);
+            SchemaMigrator.ofSqlite(file, source).migrate();
+            return openAndSign(file, source, writerLock);
+        } catch (IOException | SQLException | RuntimeException e) {
+            if (isNew) {
+                PrivateFiles.deleteIfEmpty(file);
+            }
+            throw e;
+        }
+    }
+
+    private static SqliteAuditRecord openAndSign(Path file, DataSource source, WriterLock writerLock)
+            throws IOException {
+        var key = SigningKeyFile.loadOrCreate(file);
+        var pool = SqliteFile.openPool(source, false);
+        try {
+            var record = new SqliteAuditRecord(file, pool, RowSigner.withKey(key.secret()), Optional.of(writerLock));
+            record.sign(file.toString(), key, () -> {});
+            return record;
+        } catch (RuntimeException e) {
+            pool.close();
+            throw e;
+        }
+    }
+
+    /// Opens the store read-only and without a lock, so `append` is refused. Serves records of past runs, even while
+    /// a bot writes the file.
+    public static SqliteAuditRecord openForReading(Path file) {
+        try {
+            var source = SqliteFile.openForReading(file);
+            var schema = SchemaMigrator.ofSqlite(file, source);
+            var signatures =
+                    schema.checkReadable() ? RowSigner.withKey(SigningKeyFile.readIfReadable(file)) : RowSigner.none();
+            return new SqliteAuditRecord(file, SqliteFile.openPool(source, true), signatures, Optional.empty());
+        } catch (IOException | SQLException | RuntimeException e) {
+            throw SqliteErrors.translate(file, e);
+        }
+    }
+
+    @Override
+    public Store store() {
+        return new Store(this, outbox(), inbox(), new StoreDisk(PrivateFiles.parentOf(file))).with(incidents());
+    }
+
+    /// Blocks until the disk fails a write, and returns the reason. Nothing is written after that, because only
+    /// reopening the file shows what the disk really holds.
+    public String awaitFailure() throws InterruptedException {
+        try {
+            return failure.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private <T> T writeUnlessFailed(Supplier<T> change) {
+        if (failure.isDone()) {
+            throw new StoreException(failure.join() + "; nothing is written until the bot is restarted");
+        }
+        try {
+            return change.get();
+        } catch (RuntimeException e) {
+            if (SqliteErrors.isDiskFailure(e)) {
+                failure.complete(String.valueOf(SqliteErrors.translate(file, e).getMessage()));
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    void copyInto(Path copy) throws SQLException {
+        SqliteFile.copy(pool, copy);
+    }
+
+    @Override
+    <T> T query(Supplier<T> query) {
+        if (pool.isClosed()) {
+            throw new StoreException("the store " + file + " is closed");
+        }
+        try {
+            return query.get();
+        } catch (RuntimeException e) {
+            throw SqliteErrors.translate(file, e);
+        }
+    }
+
+    @Override
+    boolean isWritable() {
+        return writerLock.isPresent();
+    }
+
+    @Override
+    <T> T write(Supplier<T> change) {
+        if (writerLock.isEmpty()) {
+            throw new StoreException("the store " + file + " was opened for reading only");
+        }
+        // Checks while holding the only connection, so a waiting write sees whether the previous one failed.
+        return query(() -> database.withHandle(_ -> writeUnlessFailed(change)));
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+        writerLock.ifPresent(lock -> {
+            try {
+                lock.close();
+            } catch (IOException e) {
+                throw SqliteErrors.translate(file, e);
+            }
+        });
+    }
+}

@@ -1,0 +1,72 @@
+package dev.quorate.store.file;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+
+/// Reads a range of bytes from a file.
+final class FileRangeStream extends InputStream {
+    private static final int BUFFER = 64 * 1024;
+
+    private final FileChannel file;
+    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER).limit(0);
+    private long at;
+    private final long end;
+
+    FileRangeStream(Path path, long begin, long length) throws IOException {
+        file = FileChannel.open(path);
+        at = begin;
+        end = begin + length;
+    }
+
+    @Override
+    public int read() throws IOException {
+        return fillBuffer() ? buffer.get() & 0xff : -1;
+    }
+
+    @Override
+    public int read(byte[] into, int from, int most) throws IOException {
+        if (most == 0) {
+            return 0;
+        }
+        if (!fillBuffer()) {
+            return -1;
+        }
+        var count = Math.min(most, buffer.remaining());
+        buffer.get(into, from, count);
+        return count;
+    }
+
+    @Override
+    public long skip(long count) {
+        var ahead = Math.clamp(count, 0, buffer.remaining() + end - at);
+        var inBuffer = (int) Math.min(ahead, buffer.remaining());
+        buffer.position(buffer.position() + inBuffer);
+        at += ahead - inBuffer;
+        return ahead;
+    }
+
+    private boolean fillBuffer() throws IOException {
+        if (buffer.hasRemaining()) {
+            return true;
+        }
+        if (at >= end) {
+            return false;
+        }
+        buffer.clear().limit((int) Math.min(BUFFER, end - at));
+        var count = file.read(buffer, at);
+        buffer.flip();
+        if (count < 0) {
+            throw new IOException("the file is shorter than it was");
+        }
+        at += count;
+        return count > 0 || fillBuffer();
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.quorate.store.file;
+
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.port.store.RevisionStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A file of one line for each cluster: its id, revision, index and when that was seen. A second one keeps
+/// the highest revision once a lower one has replaced it.
+public final class RevisionFiles implements RevisionStore {
+    private static final Logger LOG = LoggerFactory.getLogger(RevisionFiles.class);
+    private static final Pattern LINE = Pattern.compile("([0-9a-f]{1,16}) (\\d{1,18}) (\\d{1,18}) (\\d{1,15})\n");
+
+    private final Path folder;
+
+    /// What a full disk did not take. A loss of data must still show while this process lives.
+    private final Map<Path, Sighting> unwritten = new ConcurrentHashMap<>();
+
+    private RevisionFiles(Path folder) {
+        this.folder = folder;
+    }
+
+    /// Uses a subfolder of the bot's own folder.
+    public static RevisionFiles inFolder(Path own) {
+        return new RevisionFiles(own.resolve("seen"));
+    }
+
+    @Override
+    public Optional<Sighting> last(ClusterName cluster) {
+        return read(latestFile(cluster));
+    }
+
+    @Override
+    public Optional<Sighting> highest(ClusterName cluster) {
+        return Stream.of(latestFile(cluster), highestFile(cluster))
+                .flatMap(file -> read(file).stream())
+                .max(Comparator.comparingLong(Sighting::revision));
+    }
+
+    @Override
+    public void save(ClusterName cluster, Sighting seen) {
+        highest(cluster)
+                .filter(most -> most.revision() > seen.revision()
+                        && !read(highestFile(cluster)).equals(Optional.of(most)))
+                .ifPresent(most -> write(cluster, highestFile(cluster), most));
+        write(cluster, latestFile(cluster), seen);
+    }
+
+    private Optional<Sighting> read(Path file) {
+        return Optional.ofNullable(unwritten.get(file)).or(() -> readFile(file));
+    }
+
+    private static Optional<Sighting> readFile(Path file) {
+        try {
+            return Files.exists(file) ? parseLine(Files.readString(file)) : Optional.empty();
+        } catch (IOException e) {
+            LOG.warn("{} cannot be read", file, e);
+            return Optional.empty();
+        }
+    }
+
+    /// Replaces the file atomically, even across a power cut.
+    private void write(ClusterName cluster, Path file, Sighting seen) {
+        var next = folder.resolve(cluster + ".next");
+        try {
+            PrivateFiles.makeDirectory(folder);
+            PrivateFiles.createIfMissing(next);
+            try (var channel = FileChannel.open(next, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+                var line = ByteBuffer.wrap(formatLine(seen).getBytes(StandardCharsets.US_ASCII));
+                while (line.hasRemaining()) {
+                    channel.write(line);
+                }
+                channel.force(true);
+            }
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            unwritten.remove(file);
+        } catch (IOException e) {
+            if (unwritten.put(file, seen) == null) {
+                LOG.warn("how far the data of {} goes is not kept in {}", cluster, folder, e);
+            }
+        }
+    }
+
+    private Path latestFile(ClusterName cluster) {
+        return folder.resolve(cluster + ".txt");
+    }
+
+    private Path highestFile(ClusterName cluster) {
+        return folder.resolve(cluster + ".highest");
+    }
+
+    private static String formatLine(Sighting seen) {
+        return seen.cluster().hex() + " " + seen.revision() + " " + seen.index() + " "
+                + seen.at().toEpochMilli() + "\n";
+    }
+
+    private static Optional<Sighting> parseLine(String line) {
+        var found = LINE.matcher(line);
+        return found.matches()
+                ? Optional.of(new Sighting(
+                        new ClusterId(Long.parseUnsignedLong(found.group(1), 16)),
+                        Long.parseLong(found.group(2)),
+                        Long.parseLong(found.group(3)),
+                        Instant.ofEpochMilli(Long.parseLong(found.group(4)))))
+                : Optional.empty();
+    }
+}

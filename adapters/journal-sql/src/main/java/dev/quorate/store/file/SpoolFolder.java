@@ -1,0 +1,88 @@
+package dev.quorate.store.file;
+
+import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.Slice;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A folder with one file per flood of lines, accessible only to our user. Starting a new file removes those whose
+/// last line is over a month old.
+///
+/// - `most`: the maximum size of one file, in bytes
+public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutputSpool {
+    /// A GiB holds about seven million etcd log lines, more than anybody reads for one step.
+    public static final long MOST = 1L << 30;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SpoolFolder.class);
+    private static final Duration RETENTION = Duration.ofDays(30);
+    private static final int FLOODS_OF_A_RUN = 1_000;
+
+    /// File names are read back from the record, and must not point outside the folder.
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9-]{1,100}\\.log");
+
+    /// Uses a subfolder of the bot's own folder.
+    public static SpoolFolder inFolder(Path own, Disk disk) {
+        return new SpoolFolder(own.resolve("host-logs"), disk, MOST);
+    }
+
+    @Override
+    public OutputFile create(RunId run) {
+        try {
+            PrivateFiles.makeDirectory(folder);
+            var file = createNextFile(run);
+            deleteExpired(Files.getLastModifiedTime(file).toInstant());
+            return SpoolFile.open(file, disk, most);
+        } catch (IOException e) {
+            LOG.error("what hosts say beyond the record's share is not kept in {}", folder, e);
+            return NONE.create(run);
+        }
+    }
+
+    private Path createNextFile(RunId run) throws IOException {
+        for (var flood = 1; flood <= FLOODS_OF_A_RUN; flood++) {
+            var file = folder.resolve(String.format(Locale.ROOT, "%s-%d.log", run, flood));
+            if (PrivateFiles.createIfMissing(file)) {
+                return file;
+            }
+        }
+        throw new IOException("run " + run + " has too many files");
+    }
+
+    private void deleteExpired(Instant now) throws IOException {
+        var old = now.minus(RETENTION);
+        try (var files = Files.newDirectoryStream(folder, "*.log")) {
+            for (var file : files) {
+                if (Files.getLastModifiedTime(file).toInstant().isBefore(old)) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+
+    @Override
+    public Optional<InputStream> open(Slice slice) {
+        if (!NAME.matcher(slice.file()).matches()) {
+            return Optional.empty();
+        }
+        var file = folder.resolve(slice.file());
+        try {
+            return Files.isRegularFile(file) && Files.size(file) >= slice.end()
+                    ? Optional.of(new FileRangeStream(file, slice.begin(), slice.length()))
+                    : Optional.empty();
+        } catch (IOException e) {
+            LOG.warn("the file {} cannot be read", file, e);
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.quorate.store.json;
+
+import com.fasterxml.jackson.annotation.JacksonInject;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.InjectableValues;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
+import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
+import dev.quorate.core.approval.Origin;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunEvent;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Configures Jackson for the core's types, so that the core needs no annotations. A value of a sealed interface has a
+/// `kind`, and names of kinds and constants are written in kebab-case.
+public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
+    private static final long serialVersionUID = 1;
+
+    static final String KIND = "kind";
+
+    private static final Set<Class<?>> ORDERS = Set.of(
+            RunEvent.StopAsked.class, RunEvent.Resumed.class, RunEvent.RetryAsked.class, RunEvent.AbortAsked.class);
+
+    private record FieldDefault(String name, Object value, Predicate<AnnotatedMember> appliesTo) {}
+
+    private static final List<FieldDefault> DEFAULTS = List.of(
+            new FieldDefault("places", List.of(), CoreTypeIntrospector::isPlaceList),
+            new FieldDefault("findings", List.of(), part -> isComponent(part, Notice.Refused.class, 2)),
+            new FieldDefault("origin", Origin.UNKNOWN, part -> part.getRawType() == Origin.class),
+            new FieldDefault("state", Card.Now.UNKNOWN, part -> part.getRawType() == Card.Now.class),
+            new FieldDefault(
+                    "turn",
+                    Cure.Turn.NEXT,
+                    part -> part instanceof AnnotatedParameter && part.getRawType() == Cure.Turn.class),
+            new FieldDefault("WAL directory", "", part -> isComponent(part, HostFocus.class, 3)),
+            new FieldDefault("account", "", part -> ORDERS.stream().anyMatch(type -> isComponent(part, type, 1))),
+            new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
+
+    /// Turns RemoveDropIn into `remove-drop-in`.
+    public static String kindOf(Class<?> shape) {
+        return shape.getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+    }
+
+    /// Returns all records that implement a sealed interface, including those of its sealed subinterfaces.
+    static Stream<Class<?>> listRecordTypes(Class<?> family) {
+        return family.isSealed()
+                ? Arrays.stream(family.getPermittedSubclasses())
+                        .flatMap(CoreTypeIntrospector::listRecordTypes)
+                        .distinct()
+                : Stream.of(family);
+    }
+
+    /// A component with a concrete record type, such as a check inside another check, needs no `kind`.
+    @Override
+    public @Nullable TypeResolverBuilder<?> findTypeResolver(
+            MapperConfig<?> config, AnnotatedClass shape, JavaType declared) {
+        return declared.getRawClass().isSealed()
+                ? new StdTypeResolverBuilder(JsonTypeInfo.Value.construct(
+                        JsonTypeInfo.Id.NAME, JsonTypeInfo.As.PROPERTY, KIND, null, false, true, null))
+                : null;
+    }
+
+    @Override
+    public @Nullable List<NamedType> findSubtypes(Annotated shape) {
+        return shape.getRawType().isSealed()
+                ? listRecordTypes(shape.getRawType())
+                        .map(type -> new NamedType(type, kindOf(type)))
+                        .toList()
+                : null;
+    }
+
+    /// Supplies defaults for fields that older versions did not write, since a past run's record is never rewritten.
+    /// Single-chat proposals lack `mirrors`: a missing list of places is empty, and an empty one is omitted. Older
+    /// outbox entries may still be waiting during an upgrade: a fault lacks its run there, and a refusal its
+    /// findings. Older requests hold only the person's name, and older cures have no turn.
+    @Override
+    public JacksonInject.@Nullable Value findInjectableValue(AnnotatedMember part) {
+        return DEFAULTS.stream()
+                .filter(fallback -> fallback.appliesTo().test(part))
+                .findFirst()
+                .map(fallback -> JacksonInject.Value.construct(fallback.name(), true, false))
+                .orElse(null);
+    }
+
+    /// Returns the values that `findInjectableValue` refers to.
+    static InjectableValues defaultValues() {
+        var values = new InjectableValues.Std();
+        DEFAULTS.forEach(fallback -> values.addValue(fallback.name(), fallback.value()));
+        return values;
+    }
+
+    @Override
+    public JsonInclude.Value findPropertyInclusion(Annotated part) {
+        return isPlaceList(part) || part.getName().equals("walDirectory")
+                ? JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS)
+                : JsonInclude.Value.empty();
+    }
+
+    private static boolean isComponent(AnnotatedMember part, Class<?> record, int index) {
+        return part.getDeclaringClass() == record
+                && part instanceof AnnotatedParameter parameter
+                && parameter.getIndex() == index;
+    }
+
+    private static boolean isPlaceList(Annotated part) {
+        var content = part.getType().getContentType();
+        return content != null && content.hasRawClass(Place.class);
+    }
+
+    @Override
+    public String[] findEnumValues(
+            MapperConfig<?> config, AnnotatedClass type, Enum<?>[] constants, @Nullable String[] names) {
+        return Arrays.stream(constants)
+                .map(constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .toArray(String[]::new);
+    }
+}

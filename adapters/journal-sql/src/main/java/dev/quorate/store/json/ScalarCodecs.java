@@ -1,0 +1,46 @@
+package dev.quorate.store.json;
+
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.plan.Digest;
+import dev.quorate.core.plan.Target;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Function;
+
+/// Serializes simple values as one JSON string: times, addresses, names, and IDs in their usual hex form. Url is not
+/// among them, because its text does not read back for every host name that it allows.
+final class ScalarCodecs {
+    private ScalarCodecs() {}
+
+    static SimpleModule createModule() {
+        var module = new SimpleModule();
+        register(module, Instant.class, Instant::toString, Instant::parse);
+        register(module, Duration.class, Duration::toString, Duration::parse);
+        register(module, MemberId.class, MemberId::hex, hex -> new MemberId(Long.parseUnsignedLong(hex, 16)));
+        register(module, ClusterId.class, ClusterId::hex, hex -> new ClusterId(Long.parseUnsignedLong(hex, 16)));
+        register(module, ClusterName.class, ClusterName::value, ClusterName::new);
+        register(module, Address.class, Address::value, Address::new);
+        register(module, Target.class, Target::word, Target::new);
+        register(module, Digest.class, Digest::hex, Digest::new);
+        return module;
+    }
+
+    private static <T> void register(
+            SimpleModule module, Class<T> type, Function<T, String> write, Function<String, T> read) {
+        AdviceCodecs.register(module, type, write::apply, (json, context) -> {
+            if (!json.hasToken(JsonToken.VALUE_STRING)) {
+                return type.cast(context.handleUnexpectedToken(type, json));
+            }
+            try {
+                return read.apply(json.getText());
+            } catch (RuntimeException e) {
+                throw context.weirdStringException(json.getText(), type, "does not read back");
+            }
+        });
+    }
+}

@@ -1,0 +1,193 @@
+package dev.quorate.store.table;
+
+import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.Inbox;
+import dev.quorate.core.port.store.Inbox.UnfinishedMessage;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/// The table of deliveries and every statement on it, in the SQL that SQLite and PostgreSQL share.
+///
+/// With a key, only rows that a bot wrote count, and each takes effect once. This class remembers what this bot has
+/// started. The record covers earlier bots: each event names the latest delivery started before it.
+public final class DeliveryTable {
+    private final Jdbi database;
+    private final RowSigner signatures;
+    private final StartedDeliveries begun = new StartedDeliveries();
+    /// Rows that no bot wrote and that have not been reported yet.
+    private final Map<Long, DeliveryRow> forged = new ConcurrentSkipListMap<>();
+    /// The number of the latest delivery that an earlier bot started.
+    private volatile long before;
+
+    public DeliveryTable(Jdbi database, RowSigner signatures) {
+        this.database = database;
+        this.signatures = signatures;
+    }
+
+    public boolean insertIfNew(IncomingMessage incoming, Instant at) {
+        return database.inTransaction(transaction -> {
+            deleteExpired(transaction, at);
+            return insert(transaction, DeliveryRow.of(incoming, nextNumber(transaction, at), at.toEpochMilli())) == 1;
+        });
+    }
+
+    /// Numbers keep up with the time, so that none is reused after all older rows are deleted.
+    private static long nextNumber(Handle transaction, Instant at) {
+        var last = transaction
+                .createQuery("select coalesce(max(number), 0) from delivery")
+                .mapTo(Long.class)
+                .one();
+        return Math.max(last + 1, OutboxTables.toEntryNumber(at));
+    }
+
+    private int insert(Handle transaction, DeliveryRow row) {
+        return transaction
+                .createUpdate("""
+                    insert into delivery (chat, id, number, kept_millis, stage, account_chat, account_id, room,
+                        thread, manner, said, mac)
+                    values (:chat, :id, :number, :at, 'kept', :accountChat, :accountId, :room, :thread, :manner, :said,
+                        :mac)
+                    on conflict (chat, id) do nothing\
+                    """)
+                .bind("chat", row.chat())
+                .bind("id", row.id())
+                .bind("number", row.number())
+                .bind("at", row.kept())
+                .bind("accountChat", row.accountChat())
+                .bind("accountId", row.accountId())
+                .bind("room", row.room())
+                .bind("thread", row.thread())
+                .bind("manner", row.manner())
+                .bind("said", row.said())
+                .bind("mac", row.sign(signatures))
+                .execute();
+    }
+
+    /// The caller must call `rememberBegun` after it commits this change.
+    public Optional<DeliveryRow> markBegun(IncomingMessage incoming) {
+        return database.inTransaction(transaction -> {
+            var row = transaction
+                    .createQuery("select * from delivery where chat = :chat and id = :id and stage = 'kept'")
+                    .bind("chat", incoming.place().chat())
+                    .bind("id", incoming.delivery().orElseThrow())
+                    .map((found, _) -> DeliveryRow.of(found))
+                    .findOne()
+                    .filter(this::isValid);
+            row.ifPresent(_ -> setStage(transaction, incoming, "begun"));
+            return row;
+        });
+    }
+
+    public void rememberBegun(DeliveryRow row) {
+        begun.add(row);
+    }
+
+    public boolean markDone(IncomingMessage incoming) {
+        return database.inTransaction(transaction -> setStage(transaction, incoming, "done"));
+    }
+
+    private static boolean setStage(Handle transaction, IncomingMessage incoming, String stage) {
+        return transaction.execute(
+                        "update delivery set stage = ? where chat = ? and id = ?",
+                        stage,
+                        incoming.place().chat(),
+                        incoming.delivery().orElseThrow())
+                == 1;
+    }
+
+    public List<IncomingMessage> listPending() {
+        return database.withHandle(
+                handle -> handle.select("select * from delivery where stage = 'kept' order by number")
+                        .map((row, _) -> DeliveryRow.of(row))
+                        .filter(this::isValid)
+                        .map(DeliveryRow::toIncoming)
+                        .list());
+    }
+
+    public List<UnfinishedMessage> listUnfinished(Instant now) {
+        before = readLatestStarted();
+        return database.inTransaction(transaction -> {
+            deleteExpired(transaction, now);
+            return transaction
+                    .createQuery("select * from delivery where stage in ('kept', 'begun') order by number")
+                    .map((row, _) -> new StagedRow(DeliveryRow.of(row), row.getString("stage")))
+                    .filter(stagedRow -> isSigned(stagedRow.row()))
+                    .map(stagedRow -> new UnfinishedMessage(
+                            stagedRow.row().toIncoming(),
+                            stagedRow.stage().equals("begun") || stagedRow.row().number() <= before))
+                    .list();
+        });
+    }
+
+    private record StagedRow(DeliveryRow row, String stage) {}
+
+    /// Returns the number of the latest started delivery, to be stored with the next event.
+    public long latestStarted() {
+        return Math.max(before, begun.highestNumber());
+    }
+
+    private long readLatestStarted() {
+        return signatures.hasKey()
+                ? database.withHandle(
+                        handle -> handle.createQuery("select heard from seal order by position desc limit 1")
+                                .mapTo(Long.class)
+                                .findOne()
+                                .orElse(0L))
+                : 0;
+    }
+
+    private boolean isValid(DeliveryRow row) {
+        return isSigned(row) && (!signatures.hasKey() || (row.number() > before && !begun.contains(row)));
+    }
+
+    private boolean isSigned(DeliveryRow row) {
+        var isSigned = row.isSigned(signatures);
+        if (!isSigned) {
+            forged.put(row.number(), row);
+        }
+        return isSigned;
+    }
+
+    /// Marks the forged rows found since the last call as `forged`, and returns one sentence for each.
+    public List<String> reportForged() {
+        var told = new ArrayList<String>();
+        forged.forEach((number, row) -> {
+            database.useHandle(handle -> handle.execute(
+                    "update delivery set stage = 'forged' where number = ? and mac = ?", number, row.mac()));
+            forged.remove(number);
+            told.add("The delivery " + TextEscaper.escapeLine(row.id()) + ", which claims that "
+                    + TextEscaper.escapeLine(row.accountChat())
+                    + ":" + TextEscaper.escapeLine(row.accountId()) + " said something in "
+                    + TextEscaper.escapeLine(row.room())
+                    + ", was not written by a bot that has my key.");
+        });
+        return told;
+    }
+
+    public boolean hasForged() {
+        return !forged.isEmpty();
+    }
+
+    /// Signs all existing rows as they are.
+    void signAll() {
+        database.useTransaction(transaction -> transaction
+                .createQuery("select * from delivery")
+                .map((row, _) -> DeliveryRow.of(row))
+                .list()
+                .forEach(row -> transaction.execute(
+                        "update delivery set mac = ? where number = ?", row.sign(signatures), row.number())));
+    }
+
+    private static void deleteExpired(Handle transaction, Instant now) {
+        transaction.execute(
+                "delete from delivery where kept_millis < ?",
+                now.minus(Inbox.REMEMBERED).toEpochMilli());
+    }
+}

@@ -1,0 +1,24 @@
+package dev.quorate.store.table;
+
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.run.AuditCheckpoint;
+
+/// An event as read during a scan of the whole record, with only the fields needed to verify its hash.
+///
+/// - `text`: what is hashed after the position and the previous head, as in [SealedEvent]; empty if the event is
+///   missing
+/// - `lastDelivery`, `mac`: the other signed value, and the signature
+record HashChainLink(long position, String head, String text, long lastDelivery, String mac) {
+    boolean isSigned(RowSigner signatures) {
+        return signatures.matches(mac, EventSeal.sign(signatures, position, head, lastDelivery));
+    }
+
+    boolean follows(AuditCheckpoint before) {
+        return position == before.position() + 1
+                && head.equals(Fingerprint.sha256(position + "\n" + before.head() + "\n" + text));
+    }
+
+    AuditCheckpoint checkpoint() {
+        return new AuditCheckpoint(position, head);
+    }
+}

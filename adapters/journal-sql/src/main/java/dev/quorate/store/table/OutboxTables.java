@@ -1,0 +1,236 @@
+package dev.quorate.store.table;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.Outbox.OutboxEntry;
+import dev.quorate.core.port.store.Outbox.Outgoing;
+import dev.quorate.core.run.Place;
+import dev.quorate.store.json.StrictJson;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The tables of outbox entries and metadata and every statement on them, in the SQL that SQLite and PostgreSQL
+/// share.
+public final class OutboxTables {
+    private static final Logger LOG = LoggerFactory.getLogger(OutboxTables.class);
+
+    /// Entry numbers count milliseconds from here. People see them, and a late start keeps them short.
+    private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final Jdbi database;
+    private final RowSigner signatures;
+    private final StrictJson<Notice> json = new StrictJson<>(Notice.class, "the notice");
+
+    public OutboxTables(Jdbi database, RowSigner signatures) {
+        this.database = database;
+        this.signatures = signatures;
+    }
+
+    private record Row(String chat, long number, String at, String room, String thread, String body) {
+        static Row of(ResultSet row) throws SQLException {
+            return new Row(
+                    row.getString("chat"),
+                    row.getLong("number"),
+                    row.getString("at"),
+                    row.getString("room"),
+                    row.getString("thread"),
+                    row.getString("body"));
+        }
+
+        String sign(RowSigner signatures) {
+            return signatures.sign("letter", chat, number, at, room, thread, body);
+        }
+    }
+
+    public void put(Instant at, List<Outgoing> outgoing) {
+        database.useTransaction(transaction -> insert(transaction, at, outgoing));
+    }
+
+    /// Runs in the caller's transaction. The counter's row is the lock that keeps numbers in order.
+    void insert(Handle transaction, Instant at, List<Outgoing> outgoing) {
+        if (outgoing.isEmpty()) {
+            return;
+        }
+        var number = reserveNumbers(transaction, at, outgoing.size());
+        var rows = transaction.prepareBatch("""
+            insert into letter (chat, number, at, room, thread, body, mac)
+            values (:chat, :number, :at, :room, :thread, :body, :mac)\
+            """);
+        for (var one : outgoing) {
+            number++;
+            var row = new Row(
+                    one.place().chat(),
+                    number,
+                    at.toString(),
+                    one.place().room(),
+                    one.place().thread(),
+                    json.write(describeEntry(number), one.notice()));
+            rows.bind("chat", row.chat())
+                    .bind("number", row.number())
+                    .bind("at", row.at())
+                    .bind("room", row.room())
+                    .bind("thread", row.thread())
+                    .bind("body", row.body())
+                    .bind("mac", row.sign(signatures))
+                    .add();
+        }
+        rows.execute();
+    }
+
+    /// Reserves `count` numbers and returns the one before the first. Chats recognize a message by its entry
+    /// number, but the counter can go back when a lagging replica takes over or a backup is restored. So numbers
+    /// keep up with the time, which only moves forward.
+    private static long reserveNumbers(Handle transaction, Instant at, int count) {
+        transaction
+                .createUpdate("""
+                    update letter_count set last = case when last < :time then :time else last end + :count
+                    where id = 1\
+                    """)
+                .bind("time", toEntryNumber(at))
+                .bind("count", count)
+                .execute();
+        return transaction
+                        .createQuery("select last from letter_count where id = 1")
+                        .mapTo(Long.class)
+                        .one()
+                - count;
+    }
+
+    static long toEntryNumber(Instant at) {
+        return Duration.between(BEGINNING, at).toMillis();
+    }
+
+    public List<OutboxEntry> listWaiting(String chat, long number, int atMost) {
+        return database.withHandle(handle -> handle.createQuery("""
+            select chat, number, at, room, thread, body, mac from letter
+            where chat = :chat and number > :number order by number limit :most\
+            """)
+                .bind("chat", chat)
+                .bind("number", number)
+                .bind("most", atMost)
+                .map((row, _) -> toEntry(row))
+                .list());
+    }
+
+    /// Reads no entry's body.
+    public OutboxBacklog countUndelivered(String chat) {
+        return database.withHandle(handle -> handle.select(
+                        "select count(*), min(number), min(at) from letter where chat = ?", chat)
+                .map((row, _) -> new OutboxBacklog(
+                        row.getLong(1),
+                        row.getLong(1) == 0
+                                ? Optional.empty()
+                                : Optional.of(parseTime(row.getLong(2), row.getString(3)))))
+                .one());
+    }
+
+    private OutboxEntry toEntry(ResultSet result) throws SQLException {
+        var row = Row.of(result);
+        var notice = readNotice(row, signatures.matches(result.getString("mac"), row.sign(signatures)));
+        var place = new Place(row.room(), row.thread());
+        return new OutboxEntry(row.number(), parseTime(row.number(), row.at()), new Outgoing(place, notice));
+    }
+
+    /// Returns an error notice for an entry from a newer version or one that no bot wrote. Throwing here would block
+    /// all later entries forever.
+    private Notice readNotice(Row row, boolean isSigned) {
+        try {
+            var notice = json.read(describeEntry(row.number()), row.body());
+            if (!isSigned) {
+                throw new StoreException(describeEntry(row.number()) + SealTable.FORGED);
+            }
+            return notice;
+        } catch (StoreException e) {
+            LOG.warn("told as one that cannot be shown", e);
+            return new Notice.Broken(
+                    "",
+                    "I cannot show what belongs here: " + e.getMessage()
+                            + ". Whatever a run did is on record: `quorate record show RUN`.");
+        }
+    }
+
+    public void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata) {
+        database.useTransaction(transaction -> {
+            if (!numbers.isEmpty()) {
+                var rows = transaction.prepareBatch("delete from letter where chat = :chat and number = :number");
+                numbers.forEach(
+                        number -> rows.bind("chat", chat).bind("number", number).add());
+                rows.execute();
+            }
+            metadata.forEach((name, word) -> saveMetadata(transaction, chat, name, word));
+        });
+    }
+
+    public void keepNewest(String chat, int atMost) {
+        database.useHandle(handle ->
+                handle.createUpdate("""
+                    delete from letter where chat = :chat and number <= (
+                        select number from letter where chat = :chat order by number desc limit 1 offset :most)\
+                    """).bind("chat", chat).bind("most", atMost).execute());
+    }
+
+    private void saveMetadata(Handle transaction, String chat, String name, String word) {
+        transaction.execute("""
+            insert into memo (chat, name, word, mac) values (?, ?, ?, ?)
+            on conflict (chat, name) do update set word = excluded.word, mac = excluded.mac\
+            """, chat, name, word, signatures.sign("memo", chat, name, word));
+    }
+
+    /// Ignores a metadata value that no bot wrote.
+    public Optional<String> findMetadata(String chat, String name) {
+        return database.withHandle(
+                handle -> handle.select("select word, mac from memo where chat = ? and name = ?", chat, name)
+                        .map((row, _) -> new MetadataRow(row.getString("word"), row.getString("mac")))
+                        .findOne()
+                        .filter(stored -> signatures.verify(stored.mac(), "memo", chat, name, stored.word()))
+                        .map(MetadataRow::word));
+    }
+
+    private record MetadataRow(String word, String mac) {}
+
+    /// Signs all existing entries and metadata as they are.
+    void signAll() {
+        database.useTransaction(transaction -> {
+            var entries =
+                    transaction.prepareBatch("update letter set mac = :mac where chat = :chat and number = :number");
+            transaction
+                    .createQuery("select * from letter")
+                    .map((row, _) -> Row.of(row))
+                    .forEach(row -> entries.bind("mac", row.sign(signatures))
+                            .bind("chat", row.chat())
+                            .bind("number", row.number())
+                            .add());
+            if (entries.size() > 0) {
+                entries.execute();
+            }
+            transaction
+                    .createQuery("select chat, name, word from memo")
+                    .map((row, _) -> List.of(row.getString("chat"), row.getString("name"), row.getString("word")))
+                    .list()
+                    .forEach(stored -> saveMetadata(transaction, stored.get(0), stored.get(1), stored.get(2)));
+        });
+    }
+
+    private static String describeEntry(long number) {
+        return "outbox entry " + number;
+    }
+
+    private static Instant parseTime(long number, String at) {
+        try {
+            return Instant.parse(at);
+        } catch (DateTimeException e) {
+            throw new StoreException(
+                    describeEntry(number) + " cannot be believed: the field at does not hold a time", e);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.quorate.store.table;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Optional;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/// Signs what bots write to a database, using HMAC-SHA256 and a key kept elsewhere. Somebody with write access but no
+/// key cannot write anything that a bot trusts. If no key is set, everything is trusted.
+public final class RowSigner {
+    private static final String ALGORITHM = "HmacSHA256";
+
+    private final Optional<SecretKeySpec> key;
+
+    private RowSigner(Optional<SecretKeySpec> key) {
+        this.key = key;
+    }
+
+    public static RowSigner none() {
+        return new RowSigner(Optional.empty());
+    }
+
+    public static RowSigner withKey(String secret) {
+        return new RowSigner(Optional.of(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM)));
+    }
+
+    public static RowSigner withKey(Optional<String> secret) {
+        return secret.map(RowSigner::withKey).orElseGet(RowSigner::none);
+    }
+
+    public boolean hasKey() {
+        return key.isPresent();
+    }
+
+    /// Returns the signature, or an empty string without a key. Rows of different kinds never share a signature.
+    String sign(String kind, Object... fields) {
+        return key.map(secret -> HexFormat.of().formatHex(computeHmac(secret, joinFields(kind, fields))))
+                .orElse("");
+    }
+
+    boolean verify(String signature, String kind, Object... fields) {
+        return matches(signature, sign(kind, fields));
+    }
+
+    /// Returns whether a row's stored signature equals the expected one.
+    boolean matches(String signature, String expected) {
+        return key.isEmpty()
+                || MessageDigest.isEqual(
+                        signature.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Joins the fields, each prefixed with its length, so that no two rows give the same text. NUL is replaced,
+    /// because databases do not store it.
+    private static String joinFields(String kind, Object... fields) {
+        var text = new StringBuilder(kind);
+        for (var field : fields) {
+            var value = NulReplacer.replaceNul(String.valueOf(field));
+            text.append('\n').append(value.length()).append(':').append(value);
+        }
+        return text.toString();
+    }
+
+    private static byte[] computeHmac(SecretKeySpec key, String text) {
+        try {
+            var mac = Mac.getInstance(ALGORITHM);
+            mac.init(key);
+            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has " + ALGORITHM, e);
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package dev.quorate.store.table;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.store.json.CoreTypeIntrospector;
+import dev.quorate.store.json.EventCodec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/// The tables `run` and `run_event` and every statement on them, in the SQL that SQLite and PostgreSQL share. Database
+/// exceptions pass through unchanged; the class that opened the database interprets them.
+public final class RunTables {
+    /// Conditions on the table `run`, as `r`.
+    public static final String IS_INCIDENT = "r.id like '" + IncidentId.PREFIX + "%'";
+
+    static final String IS_RUN = "not " + IS_INCIDENT;
+
+    private final Jdbi database;
+    private final OutboxTables outboxEntries;
+    private final SealTable seals;
+    private final RowSigner signatures;
+    private final LongSupplier lastDelivery;
+    private final EventCodec codec = new EventCodec();
+
+    /// - `lastDelivery`: supplies the number of the latest started delivery
+    public RunTables(Jdbi database, OutboxTables outboxEntries, RowSigner signatures, LongSupplier lastDelivery) {
+        this.database = database;
+        this.outboxEntries = outboxEntries;
+        this.seals = new SealTable(database, signatures);
+        this.signatures = signatures;
+        this.lastDelivery = lastDelivery;
+    }
+
+    /// Writes the event and its outbox entries atomically.
+    public RunEntry append(RunEntry entry, AuditRecord.NoticeFactory about) {
+        var body = codec.write(entry.run(), entry.sequence(), entry.event());
+        database.useTransaction(transaction -> {
+            requireNext(transaction, entry.run(), entry.sequence());
+            if (entry.event() instanceof RunEvent.Proposed(var request, var place, _)) {
+                if (entry.sequence() != 1) {
+                    throw refusalException(entry, "a run is proposed once");
+                }
+                var plan = request.plan();
+                insertRun(
+                        transaction,
+                        entry.run(),
+                        plan.ask().cluster().value(),
+                        place,
+                        plan.digest().hex());
+            } else if (entry.sequence() == 1) {
+                throw refusalException(entry, "a run begins with its proposal");
+            }
+            var sealed = insertSealed(
+                    transaction,
+                    entry.run(),
+                    entry.sequence(),
+                    entry.at(),
+                    entry.event().getClass(),
+                    body);
+            var told = entry.event() instanceof RunEvent.Closed
+                    ? SealTable.addRunHash(transaction, entry.run().value(), sealed)
+                    : sealed;
+            outboxEntries.insert(transaction, entry.at(), about.createFor(told));
+        });
+        return entry;
+    }
+
+    public static void requireNext(Handle transaction, RunId run, long sequence) {
+        var last = transaction
+                .select("select coalesce(max(sequence), 0) from run_event where run_id = ?", run.value())
+                .mapTo(Long.class)
+                .one();
+        if (last != sequence - 1) {
+            throw new StoreException(EventCodec.describeEvent(run, sequence) + " should follow " + (sequence - 1)
+                    + ", but the last one written is " + last + ": another bot is executing this run");
+        }
+    }
+
+    private static StoreException refusalException(RunEntry entry, String why) {
+        return new StoreException(EventCodec.describeEvent(entry.run(), entry.sequence()) + " cannot be `"
+                + CoreTypeIntrospector.kindOf(entry.event().getClass()) + "`: " + why);
+    }
+
+    public static void insertRun(Handle transaction, RunId run, String cluster, Place place, String digest) {
+        transaction
+                .createUpdate("""
+                    insert into run (id, number, cluster, place_room, place_thread, digest)
+                    select :id, coalesce(max(number), 0) + 1, :cluster, :room, :thread, :digest from run\
+                    """)
+                .bind("id", run.value())
+                .bind("cluster", cluster)
+                .bind("room", place.room())
+                .bind("thread", place.thread())
+                .bind("digest", digest)
+                .execute();
+    }
+
+    public AuditCheckpoint insertSealed(
+            Handle transaction, RunId run, long sequence, Instant at, Class<?> event, String body) {
+        var kind = CoreTypeIntrospector.kindOf(event);
+        transaction.execute(
+                "insert into run_event (run_id, sequence, at, kind, body) values (?, ?, ?, ?, ?)",
+                run.value(),
+                sequence,
+                at.toString(),
+                kind,
+                body);
+        return seals.sealEvent(transaction, run.value(), sequence, at.toString(), kind, body, lastDelivery.getAsLong());
+    }
+
+    public List<RunEntry> readEntries(RunId run) {
+        var rows = readStoredEvents(run);
+        var entries = new ArrayList<RunEntry>();
+        for (var row : rows) {
+            entries.add(row.toEntry(entries.size() + 1, codec));
+        }
+        requireSigned(run, rows);
+        return List.copyOf(entries);
+    }
+
+    public List<StoredEvent> readStoredEvents(RunId run) {
+        return database.withHandle(handle -> handle.createQuery("""
+            select e.sequence, e.at, e.kind, e.body, r.digest
+            from run_event e join run r on r.id = e.run_id
+            where e.run_id = :run order by e.sequence\
+            """)
+                .bind("run", run.value())
+                .map((row, _) -> new StoredEvent(
+                        run,
+                        row.getLong("sequence"),
+                        row.getString("at"),
+                        row.getString("kind"),
+                        row.getString("body"),
+                        row.getString("digest")))
+                .list());
+    }
+
+    /// Rejects events that no bot wrote, because votes are events and permit a run.
+    public void requireSigned(RunId run, List<StoredEvent> rows) {
+        if (!signatures.hasKey()) {
+            return;
+        }
+        var heads = seals.readEventChecks(run.value());
+        rows.stream()
+                .filter(row -> !heads.getOrDefault(row.sequence(), _ -> false).test(row))
+                .findFirst()
+                .ifPresent(row -> {
+                    throw new StoreException(EventCodec.describeEvent(run, row.sequence()) + SealTable.FORGED);
+                });
+    }
+
+    public List<RunId> listRuns() {
+        return queryIds("select id from run r where " + IS_RUN + " order by number desc");
+    }
+
+    public List<RunId> listRuns(ClusterName cluster) {
+        return queryIds(
+                "select id from run r where cluster = ? and " + IS_RUN + " order by number desc", cluster.value());
+    }
+
+    public List<RunId> findRunsByDigest(String digest) {
+        return queryIds(
+                "select id from run where substr(digest, 1, ?) = ? order by number desc", digest.length(), digest);
+    }
+
+    public List<RunId> listOpenRuns() {
+        return queryIds("""
+            select r.id from run r join run_event e on e.run_id = r.id
+            where e.sequence = (select max(sequence) from run_event where run_id = r.id) and e.kind <> 'closed'
+            and %s order by r.number\
+            """.formatted(IS_RUN));
+    }
+
+    private List<RunId> queryIds(String query, Object... arguments) {
+        return database.withHandle(handle -> handle.select(query, arguments)
+                .mapTo(String.class)
+                .map(RunId::new)
+                .list());
+    }
+
+    public List<RunHeading> listHeadings() {
+        return database.withHandle(handle -> handle.createQuery(RunHeading.QUERY)
+                .map((row, _) -> RunHeading.of(row))
+                .list());
+    }
+}
