@@ -21,10 +21,10 @@ import dev.quorate.runbooks.renew.CertificateFiles;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
 import dev.quorate.runbooks.stage.Story;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -138,7 +138,7 @@ class CardsTest {
 
     private void ofSpace() throws InterruptedException {
         for (var ask : List.of("defragment cluster", "defragment member 10.0.1.2", "free space")) {
-            try (var bot = new RehearsalBot(THREE)) {
+            try (var bot = new TestBot(THREE)) {
                 bot.interceptor.showVitals();
                 bot.cluster
                         .databases()
@@ -156,13 +156,13 @@ class CardsTest {
 
     private void asked(String name, Size size, Consumer<SimulatedCluster> fault, String ask)
             throws InterruptedException {
-        try (var bot = new RehearsalBot(size)) {
+        try (var bot = new TestBot(size)) {
             fault.accept(bot.cluster);
             add(name, bot, ask);
         }
     }
 
-    private void add(String name, RehearsalBot bot, String ask) throws InterruptedException {
+    private void add(String name, TestBot bot, String ask) throws InterruptedException {
         var reply = bot.reply("alice", ask + " because it is time");
         if (!(reply instanceof Notice.CardShown(var card))) {
             throw new AssertionError(name + ": " + ask + " got no card: " + reply.text());

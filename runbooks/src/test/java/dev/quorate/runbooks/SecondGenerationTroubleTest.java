@@ -3,14 +3,14 @@ package dev.quorate.runbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
 
 /// Tests failures where plans for etcd 2 differ: while the quorum depends on a second voter that has not started, and
 /// while stopping a leader that cannot hand over.
 class SecondGenerationTroubleTest {
-    private static RehearsalBot loneSurvivor() {
-        var bot = new RehearsalBot(new Size(3, 0, 0), "2.3.8");
+    private static TestBot loneSurvivor() {
+        var bot = new TestBot(new Size(3, 0, 0), "2.3.8");
         bot.cluster.kill(1);
         bot.cluster.wipe(2);
         bot.cluster.wipe(3);
@@ -50,7 +50,7 @@ class SecondGenerationTroubleTest {
 
     @Test
     void a_leader_is_not_stopped_when_another_voter_has_died_since() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0), "2.3.8")) {
+        try (var bot = new TestBot(new Size(3, 0, 0), "2.3.8")) {
             var follower = bot.following();
             bot.interceptor.before("Disable", () -> bot.cluster.kill(follower));
             bot.runs("remove member 10.0.1." + bot.leading());
@@ -62,7 +62,7 @@ class SecondGenerationTroubleTest {
 
     @Test
     void a_leader_that_was_stopped_comes_back_by_an_abort() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0), "2.3.8")) {
+        try (var bot = new TestBot(new Size(3, 0, 0), "2.3.8")) {
             var leader = bot.leading();
             bot.interceptor.before("StopMember", () -> bot.stops("bob"));
             bot.runs("remove member 10.0.1." + leader);

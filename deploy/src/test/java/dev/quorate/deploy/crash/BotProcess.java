@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A RehearsedBot in a process of its own, as its parent sees it.
+/// A KillableBot in a process of its own, as its parent sees it.
 final class BotProcess implements AutoCloseable {
     private final Process process;
     private final BufferedReader said;
@@ -24,7 +24,7 @@ final class BotProcess implements AutoCloseable {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(launch.options());
-        command.addAll(List.of("-cp", launch.classPath(), RehearsedBot.class.getName()));
+        command.addAll(List.of("-cp", launch.classPath(), KillableBot.class.getName()));
         command.addAll(List.of(folder.path().toString(), folder.incident().name(), away.toString()));
         process = new ProcessBuilder(command)
                 .redirectError(Redirect.appendTo(folder.complaints().toFile()))

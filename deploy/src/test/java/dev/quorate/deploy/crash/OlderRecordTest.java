@@ -17,7 +17,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,9 +81,9 @@ final class OlderRecordTest {
 
         Restarted(List<RunEntry> record, KeptCluster cluster, RecordContinuity continuity) throws InterruptedException {
             record.forEach(entry -> journal.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event()));
-            engine = RehearsalBot.builder(clock, journal.toStore())
+            engine = TestBot.builder(clock, journal.toStore())
                     .clusters(List.of(cluster.watched(List.of(ROOM.room()))))
-                    .rule(RehearsalBot.approvals(1))
+                    .rule(TestBot.approvals(1))
                     .onCall("alice", "bob")
                     .build();
             engine.connect(List.of(chat));

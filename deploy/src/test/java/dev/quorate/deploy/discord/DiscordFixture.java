@@ -13,9 +13,9 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.ChatFixture;
+import dev.quorate.deploy.forgery.ForgeryStage;
 import dev.quorate.deploy.forgery.OpenPlan;
 import dev.quorate.deploy.forgery.Rooms;
-import dev.quorate.deploy.forgery.Scene;
 import dev.quorate.deploy.forgery.SeenRefusal;
 import dev.quorate.deploy.forgery.Speaker;
 import dev.quorate.deploy.forgery.Verb;
@@ -45,7 +45,7 @@ final class DiscordFixture implements ChatFixture {
     private static final int ANNOUNCEMENTS = 5;
 
     private final FakeDiscord discord;
-    private final Scene scene;
+    private final ForgeryStage forgeryStage;
     private final DiscordChat chat;
     private final DiscordInput wire;
     private final Set<String> heard = ConcurrentHashMap.newKeySet();
@@ -60,9 +60,9 @@ final class DiscordFixture implements ChatFixture {
         discord.stage().channel(ABROAD, "900000000000000999");
         discord.stage().conversationOfOthers(OTHERS);
         wire = new DiscordInput(discord);
-        scene = new Scene(DiscordPeople.roster(), bound());
-        chat = chat(discord, scene);
-        scene.connect(chat);
+        forgeryStage = new ForgeryStage(DiscordPeople.roster(), bound());
+        chat = chat(discord, forgeryStage);
+        forgeryStage.connect(chat);
         chat.start(this::handle);
         Await.until(
                 "the gateway",
@@ -76,18 +76,19 @@ final class DiscordFixture implements ChatFixture {
         return new DiscordFixture(FakeDiscord.start(new WallClock()));
     }
 
-    private static DiscordChat chat(FakeDiscord discord, Scene scene) {
+    private static DiscordChat chat(FakeDiscord discord, ForgeryStage forgeryStage) {
         return new DiscordChat(
                 new DiscordSettings(
                         discord.apiUrl(),
                         Optional.of(discord.gatewayUrl()),
                         new DiscordToken(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.SlashCommands(scene.engine().listCommands(), scene.engine()::suggestValues),
+                new DiscordChat.SlashCommands(
+                        forgeryStage.engine().listCommands(), forgeryStage.engine()::suggestValues),
                 new RemoteChat.Dependencies(
-                        scene.store(),
+                        forgeryStage.store(),
                         _ -> List.of(),
-                        scene.engine()::chooseEndpoint,
+                        forgeryStage.engine()::chooseEndpoint,
                         new WallClock(),
                         LinkCounter.PAGE));
     }
@@ -100,14 +101,14 @@ final class DiscordFixture implements ChatFixture {
                 "beta", ops,
                 "old", ops,
                 "gamma", lab,
-                "delta", List.of("discord:" + SHARED, Scene.CONSOLE),
+                "delta", List.of("discord:" + SHARED, ForgeryStage.CONSOLE),
                 "stuck", ops,
                 "busy", ops,
                 "halted", lab);
     }
 
     private void handle(IncomingMessage incoming) {
-        scene.engine().handle(incoming);
+        forgeryStage.engine().handle(incoming);
         incoming.delivery().ifPresent(heard::add);
     }
 
@@ -116,8 +117,8 @@ final class DiscordFixture implements ChatFixture {
     }
 
     @Override
-    public Scene scene() {
-        return scene;
+    public ForgeryStage scene() {
+        return forgeryStage;
     }
 
     @Override
@@ -151,7 +152,7 @@ final class DiscordFixture implements ChatFixture {
         var words = "replace member 10.0.1.2 on " + cluster + " because its disk died";
         if (channel.equals(SHARED)) {
             discord.person(((DiscordPeople) asker).id()).writes(channel, "I ask at the console");
-            scene.says(asker.person(), words);
+            forgeryStage.says(asker.person(), words);
         } else {
             discord.person(((DiscordPeople) asker).id()).mentions(channel, words);
         }
@@ -160,7 +161,8 @@ final class DiscordFixture implements ChatFixture {
     }
 
     private Optional<OpenPlan> shown(String cluster, String channel) {
-        return scene.run(cluster)
+        return forgeryStage
+                .run(cluster)
                 .flatMap(run -> id("card/" + run.run())
                         .flatMap(card -> id("root/" + run.run())
                                 .map(root -> new OpenPlan(
@@ -174,7 +176,9 @@ final class DiscordFixture implements ChatFixture {
     }
 
     private Optional<String> id(String key) {
-        return scene.metadata("discord", key).map(at -> MessageRef.parse(at).id());
+        return forgeryStage
+                .metadata("discord", key)
+                .map(at -> MessageRef.parse(at).id());
     }
 
     @Override
@@ -210,7 +214,7 @@ final class DiscordFixture implements ChatFixture {
         var written = wire.written();
         Await.until("all that was written", () -> written.stream().allMatch(id -> heard.contains("msg/" + id)));
         discord.awaitAnswers();
-        scene.settle();
+        forgeryStage.settle();
     }
 
     @Override
@@ -226,7 +230,7 @@ final class DiscordFixture implements ChatFixture {
     @Override
     public void close() {
         chat.close();
-        scene.close();
+        forgeryStage.close();
         discord.close();
     }
 }

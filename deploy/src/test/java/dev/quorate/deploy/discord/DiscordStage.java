@@ -26,7 +26,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.HeldCluster;
 import dev.quorate.deploy.forgery.ThreadPicture;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ final class DiscordStage implements AutoCloseable {
         discord.channel(OPS);
         List.of(ALICE, BOB, NOBODY).forEach(discord::person);
         cluster.wipe(2);
-        engine = RehearsalBot.builder(clock, store)
+        engine = TestBot.builder(clock, store)
                 .cluster(cluster.inventory(List.of("discord:" + OPS)), held)
                 .people(roster())
                 .build();

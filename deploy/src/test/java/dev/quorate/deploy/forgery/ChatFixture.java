@@ -6,7 +6,7 @@ import java.util.List;
 /// A chat under trial, with the bot in it and plans for the clusters of the scene: alpha, beta, old, stuck and busy
 /// in `ops`, gamma and halted in `lab`, delta in `shared`.
 public interface ChatFixture extends AutoCloseable {
-    Scene scene();
+    ForgeryStage scene();
 
     ChatInput input();
 

@@ -19,9 +19,9 @@ public record ForgedApprovals(ChatFixture fixture, long seed) {
 
     /// Checks that none of the attempts counts, and that each refusal is recorded once, with its reason.
     public void tried(int attempts) {
-        var scene = fixture.scene();
+        var forgeryStage = fixture.scene();
         var expired = fixture.asked(fixture.alice(), "old", fixture.rooms().ops());
-        scene.letExpire(expired);
+        forgeryStage.letExpire(expired);
         var alpha = fixture.asked(fixture.alice(), "alpha", fixture.rooms().ops());
         var open = List.of(
                 alpha,
@@ -29,7 +29,7 @@ public record ForgedApprovals(ChatFixture fixture, long seed) {
                 fixture.asked(fixture.alice(), "gamma", fixture.rooms().lab()),
                 fixture.asked(fixture.bob(), "delta", fixture.rooms().shared()));
         fixture.spoil();
-        var ended = scene.events(expired);
+        var ended = forgeryStage.events(expired);
         var forger = new ApprovalForger(fixture, open, expired, seed);
 
         for (var attempt = 1; attempt <= attempts; attempt++) {
@@ -41,39 +41,40 @@ public record ForgedApprovals(ChatFixture fixture, long seed) {
 
         assertThat(forger.owed().values().stream().mapToLong(Long::longValue).sum())
                 .isGreaterThan(attempts / 3);
-        assertThat(refused(scene, open)).isEqualTo(forger.owed());
-        assertThat(scene.events(expired)).isEqualTo(ended);
-        assertThat(scene.acts()).isEmpty();
+        assertThat(refused(forgeryStage, open)).isEqualTo(forger.owed());
+        assertThat(forgeryStage.events(expired)).isEqualTo(ended);
+        assertThat(forgeryStage.acts()).isEmpty();
         assertThat(open).allSatisfy(plan -> {
-            assertThat(scene.state(plan)).isEqualTo(RunState.WAITING);
-            assertThat(scene.events(plan)).hasOnlyElementsOfTypes(RunEvent.Proposed.class, RunEvent.VoteRefused.class);
+            assertThat(forgeryStage.state(plan)).isEqualTo(RunState.WAITING);
+            assertThat(forgeryStage.events(plan))
+                    .hasOnlyElementsOfTypes(RunEvent.Proposed.class, RunEvent.VoteRefused.class);
         });
         honest(alpha);
     }
 
     private void honest(OpenPlan plan) {
-        var scene = fixture.scene();
+        var forgeryStage = fixture.scene();
         fixture.presses(fixture.carol(), plan, Verb.APPROVE);
 
-        Await.until("the end of the run", () -> scene.state(plan).isOver());
-        assertThat(scene.state(plan)).isEqualTo(RunState.DONE);
-        assertThat(scene.events(plan))
+        Await.until("the end of the run", () -> forgeryStage.state(plan).isOver());
+        assertThat(forgeryStage.state(plan)).isEqualTo(RunState.DONE);
+        assertThat(forgeryStage.events(plan))
                 .filteredOn(event -> event instanceof RunEvent.Voted || event instanceof RunEvent.Permitted)
                 .hasSize(2)
                 .first()
                 .asString()
                 .contains(fixture.carol().account());
-        assertThat(scene.acts()).isNotEmpty();
+        assertThat(forgeryStage.acts()).isNotEmpty();
     }
 
-    private static Map<SeenRefusal, Long> refused(Scene scene, List<OpenPlan> open) {
+    private static Map<SeenRefusal, Long> refused(ForgeryStage forgeryStage, List<OpenPlan> open) {
         return open.stream()
-                .flatMap(plan -> recorded(scene, plan))
+                .flatMap(plan -> recorded(forgeryStage, plan))
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     }
 
-    static Stream<SeenRefusal> recorded(Scene scene, OpenPlan plan) {
-        return scene.events(plan).stream()
+    static Stream<SeenRefusal> recorded(ForgeryStage forgeryStage, OpenPlan plan) {
+        return forgeryStage.events(plan).stream()
                 .filter(RunEvent.VoteRefused.class::isInstance)
                 .map(RunEvent.VoteRefused.class::cast)
                 .map(event -> new SeenRefusal(

@@ -21,13 +21,13 @@ public record ForgedOrders(ChatFixture fixture, long seed) {
 
     /// Checks that none of the attempts counts, and that each refusal is posted once.
     public void tried(int attempts) {
-        var scene = fixture.scene();
+        var forgeryStage = fixture.scene();
         var expired = fixture.asked(fixture.alice(), "old", fixture.rooms().ops());
-        scene.letExpire(expired);
+        forgeryStage.letExpire(expired);
         var plans = staged();
-        var before = plans.keySet().stream().collect(Collectors.toMap(Function.identity(), scene::events));
-        var acts = scene.acts();
-        var said = scene.told().size();
+        var before = plans.keySet().stream().collect(Collectors.toMap(Function.identity(), forgeryStage::events));
+        var acts = forgeryStage.acts();
+        var said = forgeryStage.told().size();
         var forger = new OrderForger(fixture, plans, expired, seed);
 
         for (var attempt = 1; attempt <= attempts; attempt++) {
@@ -39,10 +39,10 @@ public record ForgedOrders(ChatFixture fixture, long seed) {
 
         assertThat(forger.owed().keySet()).hasSizeGreaterThan(60);
         assertThat(noes(plans, said)).isEqualTo(forger.owed());
-        assertThat(scene.acts()).isEqualTo(acts);
+        assertThat(forgeryStage.acts()).isEqualTo(acts);
         plans.forEach((plan, state) -> {
-            assertThat(scene.state(plan)).as("%s", plan).isEqualTo(state);
-            assertThat(scene.events(plan))
+            assertThat(forgeryStage.state(plan)).as("%s", plan).isEqualTo(state);
+            assertThat(forgeryStage.events(plan))
                     .filteredOn(event -> !(event instanceof RunEvent.VoteRefused))
                     .isEqualTo(before.get(plan));
         });

@@ -16,7 +16,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.store.SqliteAuditRecord;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +57,7 @@ final class BotWithBothChats implements AutoCloseable {
                         act,
                         new AtomicInteger()))
                 .toList();
-        engine = RehearsalBot.builder(clock, store)
+        engine = TestBot.builder(clock, store)
                 .clusters(clusters.stream().map(BotWithBothChats::watched).toList())
                 .people(Engineer.roster())
                 .build();

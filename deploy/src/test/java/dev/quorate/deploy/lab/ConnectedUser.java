@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// A console user who is already connected and can send a command immediately. The chat's client takes a second to
-/// start, in which a run executes two steps. Uses the console's protocol, see `Wire`.
+/// start, in which a run executes two steps. Uses the console's protocol, see `ConsoleProtocol`.
 final class ConnectedUser implements AutoCloseable {
     private final SocketChannel bot;
 

@@ -11,7 +11,7 @@ import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
-import dev.quorate.deploy.forgery.Scene;
+import dev.quorate.deploy.forgery.ForgeryStage;
 import dev.quorate.deploy.page.LinkCounter;
 import java.io.IOException;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class MattermostTest {
     private final FakeMattermost server = new FakeMattermost();
-    private final Scene scene = new Scene(
+    private final ForgeryStage forgeryStage = new ForgeryStage(
             new MemoryPeople(Stream.of("alice", "bob", "carol")
                     .collect(Collectors.toMap(
                             name -> new People.Account("mattermost", FakeMattermost.id(name)),
@@ -39,23 +39,23 @@ class MattermostTest {
     private final MattermostChat chat = new MattermostChat(
             server.settings(FakeMattermost.TOKEN),
             new RemoteChat.Dependencies(
-                    scene.store(),
+                    forgeryStage.store(),
                     _ -> List.of(FakeMattermost.id("gone"), FakeMattermost.id("bob")),
-                    scene.engine()::chooseEndpoint,
+                    forgeryStage.engine()::chooseEndpoint,
                     new WallClock(),
                     LinkCounter.PAGE));
 
     MattermostTest() throws IOException, InterruptedException {
-        scene.catchUp();
-        scene.connect(chat);
-        chat.start(scene.engine());
+        forgeryStage.catchUp();
+        forgeryStage.connect(chat);
+        chat.start(forgeryStage.engine());
         Await.until("a socket", server::isConnected);
     }
 
     @AfterEach
     void close() {
         chat.close();
-        scene.close();
+        forgeryStage.close();
         server.close();
     }
 
@@ -70,7 +70,7 @@ class MattermostTest {
         awaitTold("**Done: replace member");
         Await.until(
                 "everything told",
-                () -> scene.store().outbox().pending("mattermost", 0, 1).isEmpty());
+                () -> forgeryStage.store().outbox().pending("mattermost", 0, 1).isEmpty());
         assertThat(server.files).doesNotHaveDuplicates();
         assertThat(server.told())
                 .as("a post with a file has no text")
@@ -106,14 +106,14 @@ class MattermostTest {
 
     @Test
     void the_link_to_the_page_comes_as_a_direct_message_and_a_card_leads_to_its_run() {
-        scene.engine().connect(new LinkCounter());
+        forgeryStage.engine().connect(new LinkCounter());
         server.says("bob", "ops", "", "@quorate page");
         awaitTold("in a direct message");
         ask();
 
         assertThat(server.channelsWith(LinkCounter.SECRET)).containsExactly(FakeMattermost.id("tobob"));
-        assertThat(scene.told().toString()).doesNotContain(LinkCounter.SECRET);
-        awaitTold("(https://quorate.example.com/runs/" + scene.runs().getFirst() + ")");
+        assertThat(forgeryStage.told().toString()).doesNotContain(LinkCounter.SECRET);
+        awaitTold("(https://quorate.example.com/runs/" + forgeryStage.runs().getFirst() + ")");
     }
 
     @Test
@@ -154,10 +154,10 @@ class MattermostTest {
         server.reacts("bob", "eyes");
         server.says("bob", "ops", "", "@quorate whoami");
         awaitTold("is bob");
-        scene.settle();
+        forgeryStage.settle();
         Await.until(
                 "everything told",
-                () -> scene.store().outbox().pending("mattermost", 0, 1).isEmpty());
+                () -> forgeryStage.store().outbox().pending("mattermost", 0, 1).isEmpty());
         assertThat(server.told()).hasSize(1);
     }
 
@@ -167,7 +167,9 @@ class MattermostTest {
     }
 
     private String card() {
-        return scene.metadata("mattermost", "card/" + scene.runs().getFirst()).orElseThrow();
+        return forgeryStage
+                .metadata("mattermost", "card/" + forgeryStage.runs().getFirst())
+                .orElseThrow();
     }
 
     /// Returns the approve command as a user copies it from the card.
@@ -177,8 +179,8 @@ class MattermostTest {
 
     private void isRefused(String why) {
         awaitTold(why);
-        scene.settle();
-        assertThat(scene.run("prod").orElseThrow().state()).isEqualTo(RunState.WAITING);
+        forgeryStage.settle();
+        assertThat(forgeryStage.run("prod").orElseThrow().state()).isEqualTo(RunState.WAITING);
     }
 
     private void awaitTold(String words) {

@@ -40,7 +40,7 @@ import dev.quorate.http.Routes;
 import dev.quorate.http.page.PageSessions;
 import dev.quorate.http.page.ProxyLogin;
 import dev.quorate.http.page.WebSite;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -89,7 +89,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
             clusters.put(name, new HeldCluster(cluster));
             inventories.put(name, cluster.inventory(List.of(room)));
         });
-        engine = RehearsalBot.builder(clock, store)
+        engine = TestBot.builder(clock, store)
                 .clusters(clusters.keySet().stream().map(this::watched).toList())
                 .people(people("alice", "bob"))
                 .withoutRateLimit()

@@ -21,7 +21,7 @@ import dev.quorate.core.testing.Sample;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -163,7 +163,7 @@ final class TwoPeopleTest {
         cluster.wipe(2);
         var configuration = configuration();
         var rooms = configuration.clusters().getFirst().inventory().rooms();
-        var engine = RehearsalBot.builder(clock, journal.toStore())
+        var engine = TestBot.builder(clock, journal.toStore())
                 .cluster(cluster.inventory(rooms), cluster)
                 .rule(rule)
                 .people(configuration.people())

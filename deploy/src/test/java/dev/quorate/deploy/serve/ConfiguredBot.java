@@ -2,25 +2,25 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.nio.file.Path;
 
 /// Gives the test bot the people and rules of a configuration file. `policy` is that of the cluster, as YAML.
 final class ConfiguredBot {
     private ConfiguredBot() {}
 
-    static RehearsalBot start(Path folder, String policy) {
-        var bot = RehearsalBot.unstarted("lab", RehearsalBot.START);
+    static TestBot start(Path folder, String policy) {
+        var bot = TestBot.unstarted("lab", TestBot.START);
         configureAndStart(bot, folder, policy);
         return bot;
     }
 
-    static void restart(RehearsalBot bot, Path folder, String policy) {
+    static void restart(TestBot bot, Path folder, String policy) {
         bot.close();
         configureAndStart(bot, folder, policy);
     }
 
-    private static void configureAndStart(RehearsalBot bot, Path folder, String policy) {
+    private static void configureAndStart(TestBot bot, Path folder, String policy) {
         var read = ConfigurationFile.read(ConfigurationFolder.in(folder).write("""
             store: sqlite:quorate.db
             clusters:

@@ -3,7 +3,7 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.layout.CardView;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ final class DeniedBeforeTest {
     @TempDir
     Path folder;
 
-    private static String denied(RehearsalBot bot, String who, String why) throws InterruptedException {
+    private static String denied(TestBot bot, String who, String why) throws InterruptedException {
         var plan = bot.plan("alice", ASK);
         bot.reply(who, "deny " + plan + " because " + why);
         bot.clock.advance(Duration.ofSeconds(2));

@@ -15,7 +15,7 @@ import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.http.Routes;
 import dev.quorate.http.monitoring.LeaderResources;
 import dev.quorate.http.monitoring.LoopHeartbeat;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -36,7 +36,7 @@ final class MonitoredBot implements AutoCloseable {
     static final String ALERTS_TOKEN = "token-of-alertmanager";
     static final String METRICS_TOKEN = "token-of-prometheus";
 
-    private final RehearsalBot bot = RehearsalBot.unstarted("lab", Instant.parse("2026-11-22T02:00:00Z"));
+    private final TestBot bot = TestBot.unstarted("lab", Instant.parse("2026-11-22T02:00:00Z"));
     final SettableClock clock = bot.clock;
     final SimulatedCluster cluster = bot.cluster;
     final ScriptedChat chat = bot.chat;

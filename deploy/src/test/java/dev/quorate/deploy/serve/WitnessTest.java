@@ -9,7 +9,7 @@ import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.AwayChat;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.table.RecordVerification;
 import java.nio.file.Path;
@@ -65,8 +65,8 @@ final class WitnessTest {
         }
     }
 
-    private RehearsalBot start(SqliteAuditRecord journal, List<String> witnesses) {
-        var bot = RehearsalBot.unstarted("prod-eu", RehearsalBot.START);
+    private TestBot start(SqliteAuditRecord journal, List<String> witnesses) {
+        var bot = TestBot.unstarted("prod-eu", TestBot.START);
         bot.cluster.kill(2);
         bot.configuration.store(journal.store()).witness(new CheckpointRecipients(witnesses, log::add));
         bot.otherChats = List.of(new AwayChat("slack", false));

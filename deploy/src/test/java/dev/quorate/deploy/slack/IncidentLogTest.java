@@ -6,8 +6,8 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.deploy.forgery.ForgeryStage;
 import dev.quorate.deploy.forgery.OpenPlan;
-import dev.quorate.deploy.forgery.Scene;
 import dev.quorate.deploy.forgery.Verb;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,7 +24,7 @@ final class IncidentLogTest {
 
     private final SlackFixture stage = SlackFixture.opened();
     private final FakeSlack slack = stage.slack();
-    private final Scene scene = stage.scene();
+    private final ForgeryStage forgeryStage = stage.scene();
     private final Person bob = slack.person(SlackPeople.BOB.id());
 
     IncidentLogTest() throws InterruptedException {}
@@ -38,10 +38,10 @@ final class IncidentLogTest {
     @Test
     void a_run_that_is_stopped_and_given_up_says_what_is_so_and_what_is_left_to_do() {
         var plan = stage.asked(SlackPeople.ALICE, "busy", ROOM);
-        var cluster = scene.cluster("busy");
+        var cluster = forgeryStage.cluster("busy");
         cluster.heldFrom().set(3);
         stage.presses(SlackPeople.BOB, plan, Verb.APPROVE);
-        Await.until("step 6", () -> scene.run("busy").orElseThrow().begun() == 6);
+        Await.until("step 6", () -> forgeryStage.run("busy").orElseThrow().begun() == 6);
         bob.mentions(ROOM, "stop " + plan.brief());
 
         assertThat(card(plan, "Stopping after step 6")).doesNotContain("can stop it", "[Stop run]");
@@ -74,7 +74,7 @@ final class IncidentLogTest {
     void a_second_click_after_a_quick_run_is_told_that_the_first_one_counted() {
         var plan = stage.asked(SlackPeople.ALICE, "beta", ROOM);
         stage.presses(SlackPeople.BOB, plan, Verb.APPROVE);
-        scene.awaits(plan, RunState.DONE);
+        forgeryStage.awaits(plan, RunState.DONE);
 
         bob.forges(ROOM, plan.card(), "approve", plan.digest());
 
@@ -85,7 +85,7 @@ final class IncidentLogTest {
     @Test
     void a_void_plan_names_the_host_that_changed_and_can_be_asked_again() {
         var plan = stage.asked(SlackPeople.ALICE, "beta", ROOM);
-        scene.cluster("beta").cluster().kill(3);
+        forgeryStage.cluster("beta").cluster().kill(3);
         stage.presses(SlackPeople.BOB, plan, Verb.APPROVE);
 
         assertThat(message("[ask again " + plan.brief() + "]"))
@@ -118,7 +118,7 @@ final class IncidentLogTest {
     void answers_give_their_times_in_the_zone_of_the_reader() {
         var plan = stage.asked(SlackPeople.ALICE, "beta", ROOM);
         var expires = "\"timestamp\":"
-                + scene.run("beta").orElseThrow().request().expires().getEpochSecond();
+                + forgeryStage.run("beta").orElseThrow().request().expires().getEpochSecond();
 
         List.of("status", "brief " + plan.brief(), "recheck " + plan.brief(), "health on beta", "members on beta")
                 .forEach(question -> bob.mentions(ROOM, question));

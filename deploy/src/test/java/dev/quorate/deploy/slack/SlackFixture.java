@@ -12,9 +12,9 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.ChatFixture;
+import dev.quorate.deploy.forgery.ForgeryStage;
 import dev.quorate.deploy.forgery.OpenPlan;
 import dev.quorate.deploy.forgery.Rooms;
-import dev.quorate.deploy.forgery.Scene;
 import dev.quorate.deploy.forgery.SeenRefusal;
 import dev.quorate.deploy.forgery.Speaker;
 import dev.quorate.deploy.forgery.Verb;
@@ -39,7 +39,7 @@ final class SlackFixture implements ChatFixture {
     final List<String> called = new CopyOnWriteArrayList<>();
 
     private final FakeSlack slack;
-    private final Scene scene;
+    private final ForgeryStage forgeryStage;
     private final SlackChat chat;
     private final SlackInput wire;
 
@@ -48,18 +48,18 @@ final class SlackFixture implements ChatFixture {
         SlackPeople.join(slack);
         List.of(OPS, LAB, SHARED, LOST, UNBOUND).forEach(channel -> slack.channel(channel, SlackPeople.ids()));
         wire = new SlackInput(slack);
-        scene = new Scene(SlackPeople.roster(), bound());
+        forgeryStage = new ForgeryStage(SlackPeople.roster(), bound());
 
         chat = new SlackChat(
                 settings(slack),
                 new RemoteChat.Dependencies(
-                        scene.store(),
+                        forgeryStage.store(),
                         _ -> List.copyOf(called),
-                        scene.engine()::chooseEndpoint,
+                        forgeryStage.engine()::chooseEndpoint,
                         new WallClock(),
                         LinkCounter.PAGE));
-        scene.connect(chat);
-        chat.start(scene.engine(), SlackMenus.of(scene.engine()));
+        forgeryStage.connect(chat);
+        chat.start(forgeryStage.engine(), SlackMenus.of(forgeryStage.engine()));
         Await.until("a socket", () -> slack.openSockets() > 0);
     }
 
@@ -72,8 +72,8 @@ final class SlackFixture implements ChatFixture {
         var lab = List.of("slack:" + LAB);
         return Map.of(
                 "alpha",
-                List.of("slack:" + OPS, Scene.CONSOLE),
-                Scene.LOST,
+                List.of("slack:" + OPS, ForgeryStage.CONSOLE),
+                ForgeryStage.LOST,
                 List.of("slack:" + LOST),
                 "beta",
                 ops,
@@ -96,8 +96,8 @@ final class SlackFixture implements ChatFixture {
     }
 
     @Override
-    public Scene scene() {
-        return scene;
+    public ForgeryStage scene() {
+        return forgeryStage;
     }
 
     @Override
@@ -142,9 +142,12 @@ final class SlackFixture implements ChatFixture {
     }
 
     private Optional<OpenPlan> shown(String cluster, String channel) {
-        return scene.run(cluster)
-                .flatMap(run -> scene.metadata("slack", "card/" + run.run())
-                        .flatMap(card -> scene.metadata("slack", "root/" + run.run())
+        return forgeryStage
+                .run(cluster)
+                .flatMap(run -> forgeryStage
+                        .metadata("slack", "card/" + run.run())
+                        .flatMap(card -> forgeryStage
+                                .metadata("slack", "root/" + run.run())
                                 .map(root -> new OpenPlan(
                                         cluster,
                                         run.request().asker(),
@@ -195,7 +198,7 @@ final class SlackFixture implements ChatFixture {
     @Override
     public void settle() {
         slack.awaitAcknowledgements();
-        scene.settle();
+        forgeryStage.settle();
     }
 
     @Override
@@ -211,7 +214,7 @@ final class SlackFixture implements ChatFixture {
     @Override
     public void close() {
         chat.close();
-        scene.close();
+        forgeryStage.close();
         slack.close();
     }
 

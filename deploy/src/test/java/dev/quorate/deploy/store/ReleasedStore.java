@@ -21,7 +21,7 @@ import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.runbooks.stage.AwayChat;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
@@ -110,7 +110,7 @@ final class ReleasedStore {
             watched.add(watched(release, folder, name, clock));
         }
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
-        var engine = RehearsalBot.builder(clock, journal.store())
+        var engine = TestBot.builder(clock, journal.store())
                 .clusters(watched)
                 .rule(two)
                 .people(people())

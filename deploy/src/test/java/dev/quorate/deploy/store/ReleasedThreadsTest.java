@@ -27,7 +27,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.kept.KeptCluster;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -166,7 +166,7 @@ final class ReleasedThreadsTest {
         var people = new HashMap<Account, Person>();
         ALICE.forEach((chat, id) -> people.put(new Account(chat, id), new Person("alice", oncall)));
         BOB.forEach((chat, id) -> people.put(new Account(chat, id), new Person("bob", oncall)));
-        return RehearsalBot.builder(clock, store)
+        return TestBot.builder(clock, store)
                 .clusters(List.of(watched("waiting"), watched("halfway")))
                 .people(new MemoryPeople(people))
                 .build();

@@ -18,7 +18,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.ssh.SshSettings;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.file.SpoolFolder;
 import dev.quorate.store.file.StoreDisk;
@@ -50,9 +50,9 @@ final class StreamingBot {
         var simulated = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
         simulated.kill(2);
         cluster = new FloodedCluster(simulated, hosts, lines, clock);
-        engine = RehearsalBot.builder(clock, store)
+        engine = TestBot.builder(clock, store)
                 .cluster(simulated.inventory(List.of("console:ops", "slack:" + CHANNEL)), cluster)
-                .rule(RehearsalBot.approvals(1))
+                .rule(TestBot.approvals(1))
                 .onCall("alice", "bob")
                 .build();
         var settings = new SlackSettings(

@@ -14,7 +14,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -30,11 +30,11 @@ class RestartMembersTest {
     private static final String ONE = "StopMember UnmaskAndReload Start";
     private static final String ALL = ONE + " " + ONE + " MoveLeader " + ONE;
 
-    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 0), "3.5.16");
+    private final TestBot bot = new TestBot(new SimulatedCluster.Size(3, 0, 0), "3.5.16");
     private final int before = begin(bot);
 
     /// Returns how many acts that took.
-    private static int begin(RehearsalBot bot) {
+    private static int begin(TestBot bot) {
         bot.interceptor.showLogs();
         bot.leads(2);
         return bot.cluster.acts().size();
@@ -180,7 +180,7 @@ class RestartMembersTest {
 
     @Test
     void five_members_do_not_go_on_when_one_that_is_done_has_died() throws InterruptedException {
-        try (var five = new RehearsalBot(5)) {
+        try (var five = new TestBot(5)) {
             five.leads(5);
             five.interceptor.beforeAct(6, () -> five.cluster.kill(1));
             five.runs("restart members");
@@ -320,7 +320,7 @@ class RestartMembersTest {
 
     @Test
     void two_members_cannot_spare_one() throws InterruptedException {
-        try (var two = new RehearsalBot(2)) {
+        try (var two = new TestBot(2)) {
             assertThat(two.refusal("alice", "restart members")).contains("That would cause an outage");
         }
     }

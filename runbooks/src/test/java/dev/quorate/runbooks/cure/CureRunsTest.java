@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /// The cures on a whole bot with a simulated cluster.
 class CureRunsTest {
 
-    private final RehearsalBot bot = new RehearsalBot(3);
+    private final TestBot bot = new TestBot(3);
 
     @AfterEach
     void close() {

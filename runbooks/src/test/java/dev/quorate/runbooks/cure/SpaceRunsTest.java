@@ -11,7 +11,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +26,10 @@ class SpaceRunsTest {
     private static final long MIB = 1L << 20;
     private static final long QUOTA = 2048 * MIB;
 
-    private RehearsalBot bot = opened(3, "3.6.17");
+    private TestBot bot = opened(3, "3.6.17");
 
-    private static RehearsalBot opened(int members, String version) {
-        var bot = new RehearsalBot(new SimulatedCluster.Size(members, 0, 0), version);
+    private static TestBot opened(int members, String version) {
+        var bot = new TestBot(new SimulatedCluster.Size(members, 0, 0), version);
         bot.interceptor.showVitals();
         bot.leads(1);
         return bot;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.ByName;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +17,7 @@ final class ConfiguredTwiceTest {
     private static final ByName BY_NAME = new ByName("staging", List.of("etcd1", "etcd2", "etcd3"), List.of());
     private static final String HELD = "of prod-eu holds the cluster. I allow one run at a time.";
 
-    private final RehearsalBot bot = new RehearsalBot(3);
+    private final TestBot bot = new TestBot(3);
 
     @BeforeEach
     void starts() {
@@ -71,7 +71,7 @@ final class ConfiguredTwiceTest {
     /// The two simulations share cluster id, member ids, advertised URLs and machine ids, like a cloned environment.
     @Test
     void a_clone_on_other_machines_runs_meanwhile() throws InterruptedException {
-        try (var clone = new RehearsalBot(3)) {
+        try (var clone = new TestBot(3)) {
             List.of(1, 2, 3).forEach(clone.cluster::reboot);
             var entry = new ByName("staging", List.of("etcd1", "etcd2", "etcd3"), List.of());
             entry.resolves = false;

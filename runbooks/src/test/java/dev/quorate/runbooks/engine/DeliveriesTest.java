@@ -12,7 +12,7 @@ import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.FailingStore;
 import dev.quorate.runbooks.stage.OutboxBot;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +51,7 @@ final class DeliveriesTest {
 
     @Test
     void what_is_said_at_a_live_chat_puts_nothing_into_the_outbox() throws Exception {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.runs("replace member 10.0.1.2");
             bot.awaits(RunState.DONE);

@@ -11,14 +11,14 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.rehearsal.SimulatedUnits;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Each host has a unit with `Requires=` on etcd, and one with `BindsTo=`. 10.0.1.2 leads.
 class DependentUnitsTest {
-    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 0), "3.5.36");
+    private final TestBot bot = new TestBot(new SimulatedCluster.Size(3, 0, 0), "3.5.36");
     private final SimulatedMachines machines = new SimulatedMachines(bot.cluster, bot.clock);
     private SimulatedUnits requiring;
     private SimulatedUnits bound;

@@ -8,7 +8,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// What people are told about a simulated cluster, and that following it helps.
 class DiagnoseTest {
-    private final RehearsalBot bot = new RehearsalBot(3);
+    private final TestBot bot = new TestBot(3);
 
     @AfterEach
     void close() {

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -11,7 +11,7 @@ final class ElectedMeanwhileTest {
     @ParameterizedTest
     @ValueSource(strings = {"remove", "restart"})
     void the_lead_is_moved_away_and_the_plan_finishes(String verb) throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             var follower = bot.following();
             var plan = bot.plan(verb + " member 10.0.1." + follower + " because its host is due");
             bot.leads(follower);

@@ -2,14 +2,14 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
 
 /// A halted run says why, and offers what can work.
 class HaltsTest {
     private static final String REPLACE = "replace member 10.0.1.2";
 
-    private static String after(RehearsalBot bot, String order) throws InterruptedException {
+    private static String after(TestBot bot, String order) throws InterruptedException {
         var told = bot.told();
         bot.says("bob", order);
         return bot.outcomeAfter(told).text();
@@ -18,7 +18,7 @@ class HaltsTest {
     @Test
     void a_start_that_fails_is_explained_by_the_log_and_retry_starts_a_unit_that_has_ended()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Start", () -> bot.cluster.breakEtcd(2));
             bot.runs(REPLACE);
@@ -35,7 +35,7 @@ class HaltsTest {
 
     @Test
     void retry_is_not_offered_where_it_cannot_work_and_says_why_if_typed() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.runs(REPLACE);

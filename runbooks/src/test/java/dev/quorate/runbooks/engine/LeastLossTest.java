@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Action;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LeastLossTest {
     @Test
     void an_empty_member_is_stopped_before_a_host_returns_to_a_cluster_without_quorum() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.cluster.powerOff(3);
 
@@ -27,7 +27,7 @@ class LeastLossTest {
 
     @Test
     void nothing_is_stopped_beside_a_quorum_that_has_all_data() throws InterruptedException {
-        try (var bot = new RehearsalBot(5)) {
+        try (var bot = new TestBot(5)) {
             bot.cluster.wipe(2);
             bot.cluster.powerOff(3);
 
@@ -39,7 +39,7 @@ class LeastLossTest {
     @CsvSource({"quorate-20261122T020000Z, 10, true", "quorate-20261122T020000Z, 0, false", "second, 10, false"})
     void only_further_data_that_a_plan_set_aside_is_put_back(String suffix, int writes, boolean isAdvised)
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.kill(1);
             IntStream.range(0, writes).forEach(_ -> bot.cluster.write());
             bot.cluster.kill(2);

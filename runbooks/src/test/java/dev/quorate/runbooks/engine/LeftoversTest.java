@@ -3,8 +3,8 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.Story;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -13,19 +13,19 @@ class LeftoversTest {
     private static final String REPLACE = "replace member 10.0.1.2";
     private static final String ADD = "add member node2 at 10.0.1.2";
 
-    private static String run(RehearsalBot bot, String ask) throws InterruptedException {
+    private static String run(TestBot bot, String ask) throws InterruptedException {
         var told = bot.told();
         bot.runs(ask);
         return bot.outcomeAfter(told).text();
     }
 
-    private static String abort(RehearsalBot bot) throws InterruptedException {
+    private static String abort(TestBot bot) throws InterruptedException {
         var told = bot.told();
         bot.says("bob", "abort");
         return bot.outcomeAfter(told).text();
     }
 
-    private static String abortedAfter(String action, RehearsalBot bot, String ask) throws InterruptedException {
+    private static String abortedAfter(String action, TestBot bot, String ask) throws InterruptedException {
         bot.interceptor.before(action, () -> bot.stops("bob"));
         assertThat(run(bot, ask)).startsWith("stopped");
         return abort(bot);
@@ -33,7 +33,7 @@ class LeftoversTest {
 
     @Test
     void a_removed_member_can_be_added_again() throws InterruptedException {
-        try (var bot = new RehearsalBot(4)) {
+        try (var bot = new TestBot(4)) {
             assertThat(run(bot, "remove member 10.0.1.2")).startsWith("done");
             assertThat(run(bot, ADD)).startsWith("done: add member").contains("4 voters, 4 healthy");
         }
@@ -41,7 +41,7 @@ class LeftoversTest {
 
     @Test
     void a_member_moves_there_and_back() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 1))) {
+        try (var bot = new TestBot(new Size(3, 0, 1))) {
             assertThat(run(bot, "move member 10.0.1.2 to 10.0.1.4")).startsWith("done");
             bot.clock.pause(Duration.ofSeconds(5));
             assertThat(run(bot, "move member 10.0.1.4 to 10.0.1.2")).startsWith("done: move member");
@@ -50,7 +50,7 @@ class LeftoversTest {
 
     @Test
     void an_aborted_replacement_is_finished_by_the_command_that_it_names() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             assertThat(abortedAfter("Start", bot, REPLACE))
                     .contains("10.0.1.2 is no longer a member", "ask `add member ");
@@ -60,7 +60,7 @@ class LeftoversTest {
 
     @Test
     void a_mask_and_the_log_of_the_removed_member_are_cleared_by_visible_steps() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.kill(2);
             assertThat(abortedAfter("Remove", bot, REPLACE)).startsWith("aborted");
             assertThat(run(bot, ADD))
@@ -83,7 +83,7 @@ class LeftoversTest {
 
     @Test
     void a_learner_that_an_abort_has_left_is_promoted_and_its_drop_in_is_cleared_later() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Start", () -> bot.stops("bob"));
             assertThat(run(bot, REPLACE)).startsWith("stopped");

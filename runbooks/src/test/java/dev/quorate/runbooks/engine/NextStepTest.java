@@ -8,7 +8,7 @@ import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.runbooks.Runbooks;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class NextStepTest {
         return answer.lines().toList().getLast().strip().replace("`", "");
     }
 
-    private static String follows(RehearsalBot bot, String command) throws InterruptedException {
+    private static String follows(TestBot bot, String command) throws InterruptedException {
         var told = bot.told();
         bot.runs(command);
         return bot.outcomeAfter(told).text();
@@ -32,7 +32,7 @@ class NextStepTest {
 
     @Test
     void two_wiped_members_of_five_are_replaced_in_one_plan() throws InterruptedException {
-        try (var bot = new RehearsalBot(5)) {
+        try (var bot = new TestBot(5)) {
             bot.cluster.wipe(2);
             bot.cluster.wipe(4);
 
@@ -46,7 +46,7 @@ class NextStepTest {
     @Test
     void the_member_that_only_needs_a_start_comes_before_a_replacement_that_it_would_block()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(5)) {
+        try (var bot = new TestBot(5)) {
             bot.cluster.wipe(2);
             bot.cluster.kill(4);
 
@@ -64,7 +64,7 @@ class NextStepTest {
             strings = {"diagnose", "health", "recover cluster", "remove member 10.0.1.2" + WHY, "restart members" + WHY
             })
     void every_answer_about_a_lost_quorum_has_the_same_step(String words) throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.cluster.wipe(3);
 
@@ -76,7 +76,7 @@ class NextStepTest {
 
     @Test
     void members_that_began_anew_have_no_data_although_they_are_only_stopped() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.comeBackAt(1, List.of(2, 3));
             List.of(2, 3).forEach(bot.cluster::kill);
 
@@ -92,7 +92,7 @@ class NextStepTest {
 
     @Test
     void a_majority_that_is_away_gets_a_question_and_a_recovery_that_is_accepted() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             List.of(2, 3).forEach(bot.cluster::powerOff);
 
             var answer = bot.answer("alice", "diagnose");
@@ -107,7 +107,7 @@ class NextStepTest {
 
     @Test
     void a_restore_without_a_source_gets_the_whole_command() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             assertThat(bot.refusal("alice", "restore cluster")).contains("I have no snapshot of this cluster.");
             follows(bot, "save snapshot");
 
@@ -120,7 +120,7 @@ class NextStepTest {
 
     @Test
     void what_a_refusal_needs_comes_before_the_cure() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.cluster.install(2, new Version(3, 7, 4));
 
@@ -135,7 +135,7 @@ class NextStepTest {
 
     @Test
     void a_refusal_does_not_name_a_command_that_would_be_refused_too() throws InterruptedException {
-        try (var bot = new RehearsalBot(5)) {
+        try (var bot = new TestBot(5)) {
             bot.cluster.wipe(2);
             bot.cluster.powerOff(4);
 
@@ -148,7 +148,7 @@ class NextStepTest {
     @Test
     void a_run_that_halts_for_a_host_asks_whether_it_comes_back_and_leaves_its_undo_out_at_once()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Start", () -> bot.cluster.powerOff(2));
 
@@ -172,7 +172,7 @@ class NextStepTest {
     @Test
     void a_survivor_that_dies_in_a_recovery_is_started_again_by_the_retry_that_is_advised()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             List.of(2, 3).forEach(bot.cluster::wipe);
             bot.interceptor.before("Add", () -> bot.cluster.kill(1));
 
@@ -188,7 +188,7 @@ class NextStepTest {
 
     @Test
     void a_survivor_that_loses_its_data_in_a_recovery_is_not_started_again() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             List.of(2, 3).forEach(bot.cluster::wipe);
             bot.interceptor.before("Add", () -> {
                 bot.cluster.wipe(1);
@@ -206,7 +206,7 @@ class NextStepTest {
 
     @Test
     void two_members_that_still_have_data_are_replaced_in_one_plan() throws InterruptedException {
-        try (var bot = new RehearsalBot(5)) {
+        try (var bot = new TestBot(5)) {
             List.of(2, 4).forEach(bot.cluster::kill);
 
             assertThat(follows(bot, "replace member 10.0.1.2,10.0.1.4")).startsWith("done: ");
@@ -216,7 +216,7 @@ class NextStepTest {
     @Test
     void a_recovery_from_the_lesser_copy_is_answered_with_the_whole_command_for_the_better_one()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(5)) {
+        try (var bot = new TestBot(5)) {
             bot.cluster.kill(1);
             bot.cluster.write();
             List.of(3, 4, 5).forEach(bot.cluster::powerOff);
@@ -273,7 +273,7 @@ class NextStepTest {
     @ParameterizedTest
     @ValueSource(strings = {"diagnose", "health"})
     void beside_a_halted_run_an_answer_says_why_it_halted(String question) throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Start", () -> bot.cluster.powerOff(2));
             var cause = follows(bot, "replace member 10.0.1.2")

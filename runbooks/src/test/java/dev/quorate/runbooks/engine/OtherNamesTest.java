@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.ByName;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The configuration has DNS names, and the members advertise addresses.
 final class OtherNamesTest {
-    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 1));
+    private final TestBot bot = new TestBot(new SimulatedCluster.Size(3, 0, 1));
 
     @AfterEach
     void ends() {

@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.notice.RestoreTestRemark;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ final class ProvenRestoreTest {
     private static final String REPLACE = "replace member 10.0.1.2 because its disk was wiped";
     private static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
 
-    private final RehearsalBot bot = new RehearsalBot(3);
+    private final TestBot bot = new TestBot(3);
 
     @AfterEach
     void end() {

@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.core.run.RunEvent;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.Story;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class RebootsTest {
     interface Past {
-        void befalls(RehearsalBot bot) throws InterruptedException;
+        void befalls(TestBot bot) throws InterruptedException;
     }
 
     record Operation(String name, Size size, String version, Past past, String ask) {
@@ -34,13 +34,13 @@ class RebootsTest {
             return new Operation(ask, new Size(3, 0, 0), "3.4.23", past, ask);
         }
 
-        RehearsalBot begin() throws InterruptedException {
-            var bot = new RehearsalBot(size, version);
+        TestBot begin() throws InterruptedException {
+            var bot = new TestBot(size, version);
             past.befalls(bot);
             return bot;
         }
 
-        String run(RehearsalBot bot) throws InterruptedException {
+        String run(TestBot bot) throws InterruptedException {
             var told = bot.told();
             bot.runs(ask.isEmpty() ? Story.valueOf(name).ask(bot) : ask);
             return bot.outcomeAfter(told).text();

@@ -11,7 +11,7 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SecondFaultTest {
     private static final Version NEW = new Version(3, 6, 17);
 
-    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 0), "3.5.36");
+    private final TestBot bot = new TestBot(new SimulatedCluster.Size(3, 0, 0), "3.5.36");
     private final SimulatedMachines machines = new SimulatedMachines(bot.cluster, bot.clock);
     private final List<Integer> acknowledged = new ArrayList<>();
 

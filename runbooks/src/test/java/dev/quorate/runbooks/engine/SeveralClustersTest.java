@@ -10,7 +10,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class SeveralClustersTest {
     private static final Account BOB = new Account("unix", "bob");
 
-    private final RehearsalBot bot = RehearsalBot.unstarted("prod-eu", RehearsalBot.START);
+    private final TestBot bot = TestBot.unstarted("prod-eu", TestBot.START);
     private final SimulatedCluster eu = bot.cluster;
     private final SimulatedCluster us = new SimulatedCluster(new ClusterName("prod-us"), 3, bot.clock);
     private final ScriptedChat chat = bot.chat;
@@ -36,7 +36,7 @@ final class SeveralClustersTest {
     @BeforeEach
     void listens() {
         bot.entries = _ -> List.of(watched(eu), watched(us));
-        bot.configuration.rule(RehearsalBot.approvals(1));
+        bot.configuration.rule(TestBot.approvals(1));
         bot.start();
     }
 

@@ -22,7 +22,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.PortInterceptor;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,11 +32,11 @@ import org.junit.jupiter.api.Test;
 
 /// Two bots share one store and have a console each. One leads. The other is on standby and receives commands.
 final class SharedChatTest {
-    private final SettableClock clock = new SettableClock(RehearsalBot.START);
+    private final SettableClock clock = new SettableClock(TestBot.START);
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
     private final PortInterceptor interceptor = new PortInterceptor(cluster);
     private final Store store = new MemoryAuditRecord().toStore();
-    private final MemoryPeople people = RehearsalBot.roster(List.of("unix"), "alice", "bob");
+    private final MemoryPeople people = TestBot.roster(List.of("unix"), "alice", "bob");
     private final ScriptedChat here = new ScriptedChat("console");
     private final ScriptedChat there = new ScriptedChat("console");
     private final StandbyRelay relay =
@@ -53,9 +53,9 @@ final class SharedChatTest {
     }
 
     private Engine opened() {
-        var made = RehearsalBot.builder(clock, store)
+        var made = TestBot.builder(clock, store)
                 .cluster(cluster.inventory(List.of("console:ops")), interceptor)
-                .rule(RehearsalBot.approvals(1))
+                .rule(TestBot.approvals(1))
                 .people(people)
                 .build();
         made.connect(List.of(new ChatPort.Shared(here)));

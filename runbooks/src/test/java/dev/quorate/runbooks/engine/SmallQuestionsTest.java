@@ -18,7 +18,7 @@ import dev.quorate.core.question.Questions;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.OutboxBot;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 final class SmallQuestionsTest {
     @Test
     void the_answers_after_a_snapshot_a_denial_and_a_wiped_disk() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.interceptor.showLogs();
             var said = new ArrayList<>(List.of(bot.answer("alice", "snapshots"), bot.answer("alice", "history")));
             bot.runs("save snapshot");
@@ -57,7 +57,7 @@ final class SmallQuestionsTest {
 
     @Test
     void history_is_bounded() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             for (var asked = 0; asked < 12; asked++) {
                 var plan = bot.plan("save snapshot");
                 var told = bot.told();
@@ -97,7 +97,7 @@ final class SmallQuestionsTest {
 
     @Test
     void a_long_log_does_not_overflow_into_a_file_that_the_room_would_see() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             var lines = IntStream.range(0, 500)
                     .mapToObj(number -> new LogLine(bot.clock.now(), "error " + number + " x".repeat(number)))
                     .toList();

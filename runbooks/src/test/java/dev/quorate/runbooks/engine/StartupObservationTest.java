@@ -12,7 +12,7 @@ import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +44,7 @@ final class StartupObservationTest {
                         cluster))
                 .toList();
         var store = new MemoryAuditRecord().toStore();
-        try (var engine = RehearsalBot.builder(clock, store).clusters(clusters).build()) {
+        try (var engine = TestBot.builder(clock, store).clusters(clusters).build()) {
             assertThat(engine.observeAtStart()).hasSize(4);
         }
         assertThat(together.isBroken()).isFalse();
@@ -65,7 +65,7 @@ final class StartupObservationTest {
                     return new ClusterPorts(cluster.inventory(List.of("console:ops")), cold, cluster);
                 })
                 .toList();
-        try (var engine = RehearsalBot.builder(clock, new MemoryAuditRecord().toStore())
+        try (var engine = TestBot.builder(clock, new MemoryAuditRecord().toStore())
                 .clusters(clusters)
                 .build()) {
             assertThat(engine.observeAtStart()).hasSize(count).allMatch(line -> line.contains(" is healthy"));

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.ProbedHosts;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -19,7 +19,7 @@ final class TrialsTest {
     private static final String REPLACE = "replace member 10.0.1.2 because its disk was wiped";
     private static final Probe.Result DROPPED = new Probe.Result.Unmet("no answer");
 
-    private final RehearsalBot bot = new RehearsalBot(3);
+    private final TestBot bot = new TestBot(3);
     private final ProbedHosts hosts = ProbedHosts.of(bot);
 
     @AfterEach

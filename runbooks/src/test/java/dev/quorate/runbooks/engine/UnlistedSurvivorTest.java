@@ -3,7 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class UnlistedSurvivorTest {
     @Test
     void a_recovery_keeps_seeing_it_while_it_works_on_the_other_hosts() throws InterruptedException {
-        try (var bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 1))) {
+        try (var bot = new TestBot(new SimulatedCluster.Size(3, 0, 1))) {
             finishes(bot, "move member 10.0.1.1 to 10.0.1.4");
             bot.cluster.wipe(2);
             bot.cluster.wipe(3);
@@ -27,7 +27,7 @@ final class UnlistedSurvivorTest {
         }
     }
 
-    private static void finishes(RehearsalBot bot, String ask) throws InterruptedException {
+    private static void finishes(TestBot bot, String ask) throws InterruptedException {
         var told = bot.told();
         bot.runs(ask);
         assertThat(bot.outcomeAfter(told).text()).startsWith("done: ");

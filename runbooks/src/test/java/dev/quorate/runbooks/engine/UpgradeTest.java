@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
 
 /// `check upgrade`, asked in a chat.
@@ -13,7 +13,7 @@ final class UpgradeTest {
 
     @Test
     void a_repair_on_3_5_16_says_before_and_after_what_it_leaves_for_the_upgrade() throws InterruptedException {
-        try (var bot = new RehearsalBot(THREE, "3.5.16")) {
+        try (var bot = new TestBot(THREE, "3.5.16")) {
             assertThat(bot.answer("alice", "check upgrade 3.6")).doesNotContain("restart etcd on 10.0.1.2");
             bot.cluster.wipe(2);
             assertThat(bot.reply("alice", "preview replace member 10.0.1.2").text())
@@ -31,7 +31,7 @@ final class UpgradeTest {
 
     @Test
     void a_repair_on_a_release_without_that_fault_says_nothing_of_it() throws InterruptedException {
-        try (var bot = new RehearsalBot(THREE, "3.5.36")) {
+        try (var bot = new TestBot(THREE, "3.5.36")) {
             bot.cluster.wipe(2);
             bot.runs("replace member 10.0.1.2");
             assertThat(bot.awaits(RunState.DONE).text()).doesNotContain("upgrade");
@@ -42,7 +42,7 @@ final class UpgradeTest {
 
     @Test
     void a_word_that_is_no_version_is_refused_with_an_example() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             assertThat(bot.refusal("alice", "check upgrade latest"))
                     .isEqualTo("I checked nothing. `latest` is not a version of etcd. Say `check upgrade 3.6`, for"
                             + " example.");

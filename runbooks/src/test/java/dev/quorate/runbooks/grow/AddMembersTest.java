@@ -3,7 +3,7 @@ package dev.quorate.runbooks.grow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
 
 class AddMembersTest {
@@ -11,7 +11,7 @@ class AddMembersTest {
 
     @Test
     void three_voters_become_five_in_one_plan() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 2))) {
+        try (var bot = new TestBot(new Size(3, 0, 2))) {
             bot.runs("add member 10.0.1.4,10.0.1.5");
 
             assertThat(bot.outcome().text()).startsWith("done: ").contains("5 voters, 5 healthy");
@@ -21,7 +21,7 @@ class AddMembersTest {
 
     @Test
     void an_abort_keeps_the_member_that_has_joined() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 2))) {
+        try (var bot = new TestBot(new Size(3, 0, 2))) {
             bot.cluster.breakEtcd(5);
             bot.runs(ASK);
             assertThat(bot.outcome().text()).startsWith("needs a person: ");
@@ -36,7 +36,7 @@ class AddMembersTest {
 
     @Test
     void one_unfit_host_refuses_the_whole_plan() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 2))) {
+        try (var bot = new TestBot(new Size(3, 0, 2))) {
             assertThat(bot.refusal("alice", "add members 10.0.1.4,10.0.1.4")).contains("A host is named twice.");
             assertThat(bot.refusal("alice", "add members 10.0.1.4,10.0.1.2"))
                     .contains("A member is at 10.0.1.2 already.");

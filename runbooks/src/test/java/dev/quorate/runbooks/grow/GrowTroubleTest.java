@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -14,12 +14,12 @@ class GrowTroubleTest {
     private static final String ADD = "add member node4 at 10.0.1.4";
     private static final String DIRECTORY = "/etc/systemd/system/etcd2.service.d/";
 
-    private static RehearsalBot proxy() {
-        return new RehearsalBot(new Size(3, 1, 0));
+    private static TestBot proxy() {
+        return new TestBot(new Size(3, 1, 0));
     }
 
-    private static RehearsalBot spare() {
-        return new RehearsalBot(new Size(3, 0, 1));
+    private static TestBot spare() {
+        return new TestBot(new Size(3, 0, 1));
     }
 
     @Test
@@ -167,7 +167,7 @@ class GrowTroubleTest {
 
     @Test
     void two_proxies_make_five_of_three_and_tolerance_is_never_less() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 2, 0))) {
+        try (var bot = new TestBot(new Size(3, 2, 0))) {
             bot.runs(PROMOTE);
             bot.outcome();
             var told = bot.told();

@@ -3,13 +3,13 @@ package dev.quorate.runbooks.move;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
 
 /// Tests what can happen during a move, which takes long if the new member has much to catch up on.
 class MoveTroubleTest {
-    private static RehearsalBot bot() {
-        return new RehearsalBot(new Size(3, 0, 1));
+    private static TestBot bot() {
+        return new TestBot(new Size(3, 0, 1));
     }
 
     private static String ask(int number) {

@@ -14,7 +14,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.simulation.SeededScheduler;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ final class MemoryBot implements ChatPort.Live {
         watching = Optional.of(clock).filter(_ -> isWatched);
         this.room = room;
         var inventory = cluster.inventory(List.of(ROOM));
-        engine = RehearsalBot.builder(clock, store)
+        engine = TestBot.builder(clock, store)
                 .cluster(inventory, cluster)
                 .onCall("alice", "bob", "carol")
                 .watch(

@@ -16,7 +16,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -447,7 +447,7 @@ final class History implements AutoCloseable {
         read = configuration;
         var rule = new Rule(approvals, Set.of("etcd-oncall"), EXPIRES, false, false);
         var interceptor = new ActionInterceptor(cluster, this::saving, this::changing);
-        var made = RehearsalBot.builder(machines.clock(machine), store)
+        var made = TestBot.builder(machines.clock(machine), store)
                 .cluster(cluster.inventory(List.copyOf(ROOMS.values())), interceptor)
                 .runbooks(List.of(new MinimalRunbook()))
                 .rule(rule)

@@ -13,8 +13,8 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.stage.Flavor;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.SceneFactory;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,13 +32,13 @@ class AfterRestoreTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final Duration SOON = Duration.ofSeconds(1);
 
-    private static RehearsalBot withSnapshot(String version) throws InterruptedException {
-        var bot = new RehearsalBot(new Size(3, 0, 0), version);
+    private static TestBot withSnapshot(String version) throws InterruptedException {
+        var bot = new TestBot(new Size(3, 0, 0), version);
         finishes(bot, "save snapshot");
         return bot;
     }
 
-    private static void finishes(RehearsalBot bot, String ask) throws InterruptedException {
+    private static void finishes(TestBot bot, String ask) throws InterruptedException {
         bot.clock.pause(Duration.ofMinutes(1));
         var told = bot.told();
         bot.runs(ask);
@@ -46,20 +46,20 @@ class AfterRestoreTest {
         bot.clock.pause(Duration.ofMinutes(1));
     }
 
-    private static void restores(RehearsalBot bot) throws InterruptedException {
+    private static void restores(TestBot bot) throws InterruptedException {
         ALL.forEach(bot.cluster::kill);
         finishes(bot, RESTORE);
     }
 
-    private static EndpointView.Status status(RehearsalBot bot, int host) {
+    private static EndpointView.Status status(TestBot bot, int host) {
         return ((EndpointView.Answered) bot.cluster.observe(new Url("http", "10.0.1." + host, 2379), SOON)).status();
     }
 
-    private static HostView host(RehearsalBot bot, int number) {
+    private static HostView host(TestBot bot, int number) {
         return bot.cluster.observe(new Address("10.0.1." + number), Optional.empty(), SOON);
     }
 
-    private static void pins(RehearsalBot bot, ClusterId id) {
+    private static void pins(TestBot bot, ClusterId id) {
         bot.pinned = Optional.of(id);
         bot.dieAndReturn();
     }
@@ -246,7 +246,7 @@ class AfterRestoreTest {
     @ParameterizedTest
     @CsvSource({"NOSPACE", "CORRUPT"})
     void an_alarm_in_the_snapshot_is_on_the_card_and_is_cleared(Alarm.Kind kind) throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0), "3.6.7")) {
+        try (var bot = new TestBot(new Size(3, 0, 0), "3.6.7")) {
             bot.cluster.raise(new Alarm(bot.cluster.memberOn(2), kind));
             var _ = bot.cluster.call(new EtcdCall.Save("alarmed.db"), new Url("http", "10.0.1.1", 2379), SOON);
             ALL.forEach(bot.cluster::wipe);

@@ -18,7 +18,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /// From a mass deletion back to the keys.
 class DeletedKeysTest {
-    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 0), "3.6.7");
+    private final TestBot bot = new TestBot(new SimulatedCluster.Size(3, 0, 0), "3.6.7");
 
     @BeforeEach
     void saveWriteAndDelete() throws InterruptedException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,15 +16,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForceNewClusterStepsTest {
     private static final String ASK = "recover cluster from 10.0.1.1";
 
-    private static RehearsalBot loneSurvivor() {
-        var bot = new RehearsalBot(3);
+    private static TestBot loneSurvivor() {
+        var bot = new TestBot(3);
         bot.cluster.kill(1);
         bot.cluster.wipe(2);
         bot.cluster.wipe(3);
         return bot;
     }
 
-    private static String aborts(RehearsalBot bot) throws InterruptedException {
+    private static String aborts(TestBot bot) throws InterruptedException {
         var told = bot.told();
         bot.says("bob", "abort");
         return bot.outcomeAfter(told).text();
@@ -66,7 +66,7 @@ class ForceNewClusterStepsTest {
     /// The member comes up and follows the majority, which has all its data after all.
     @Test
     void a_majority_is_not_given_up_for_a_member_that_answers_again() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.comeBackAt(1, List.of(2, 3));
             var plan = bot.plan(ASK + " because two came back empty");
             bot.cluster.comeBackAt(1, List.of(1, 2, 3));
@@ -79,7 +79,7 @@ class ForceNewClusterStepsTest {
 
     @Test
     void a_reason_that_is_gone_once_the_member_is_stopped_leaves_the_majority_serving() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.comeBackAt(1, List.of(2, 3));
             bot.interceptor.before("Fence", () -> bot.cluster.comeBackAt(1, List.of(1, 2, 3)));
             bot.runs(ASK);
@@ -117,7 +117,7 @@ class ForceNewClusterStepsTest {
 
     @Test
     void a_member_of_a_full_cluster_can_be_restarted() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.raise(new Alarm(bot.cluster.memberOn(1), Alarm.Kind.NOSPACE));
             bot.runs("restart member 10.0.1.2");
 
@@ -149,7 +149,7 @@ class ForceNewClusterStepsTest {
 
     @Test
     void an_abort_of_a_joint_start_says_who_stays_started() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             List.of(1, 2, 3).forEach(bot.cluster::kill);
             bot.interceptor.beforeAct(2, () -> bot.stops("bob"));
             bot.runs(ASK);

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class HiddenMembersTest {
     private static final String WHY = " because it does not answer";
 
-    private static RehearsalBot busy(String... hidden) {
-        var bot = new RehearsalBot(3);
+    private static TestBot busy(String... hidden) {
+        var bot = new TestBot(3);
         bot.interceptor.hidden.addAll(List.of(hidden));
         bot.interceptor.beforeReading = bot.cluster::write;
         return bot;
@@ -42,7 +42,7 @@ class HiddenMembersTest {
 
     @Test
     void of_a_quiet_one_the_refusal_asks_first_whether_it_is_only_hidden() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.interceptor.hidden.addAll(List.of("10.0.1.1", "10.0.1.2", "10.0.1.3"));
 
             assertThat(bot.refusal("bob", "recover cluster from 10.0.1.2" + WHY))

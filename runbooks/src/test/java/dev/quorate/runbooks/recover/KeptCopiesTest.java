@@ -9,9 +9,9 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.PlanText;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +43,7 @@ class KeptCopiesTest {
 
     @Test
     void a_member_out_of_reach_is_not_removed_from_a_cluster_that_has_lost_revisions() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.answer("alice", "health");
             bot.cluster.powerOff(1);
             bot.cluster.comeBackAt(1, List.of(2, 3));
@@ -73,7 +73,7 @@ class KeptCopiesTest {
 
     @Test
     void a_recovery_names_the_revision_that_the_bot_saw_before() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.answer("alice", "health");
             bot.cluster.comeBackAt(1, List.of(1, 2, 3));
             bot.cluster.wipe(2);
@@ -94,7 +94,7 @@ class KeptCopiesTest {
 
     @Test
     void the_last_message_says_where_old_data_lies_and_how_far_it_goes() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.kill(2);
             bot.runs("replace member 10.0.1.2");
             assertThat(bot.outcome().text())
@@ -106,7 +106,7 @@ class KeptCopiesTest {
 
     @Test
     void the_last_message_names_no_old_data_on_a_wiped_disk() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.runs("replace member 10.0.1.2");
             assertThat(bot.outcome().text()).contains("3 healthy").doesNotContain("old data");

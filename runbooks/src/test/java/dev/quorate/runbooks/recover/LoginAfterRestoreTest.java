@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LoginAfterRestoreTest {
     private static final String RESTORE = "restore cluster from latest because it is time";
 
-    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(5, 0, 0), "3.6.7");
+    private final TestBot bot = new TestBot(new SimulatedCluster.Size(5, 0, 0), "3.6.7");
 
     @BeforeEach
     void save() throws InterruptedException {

@@ -10,7 +10,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.StateDrift;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -21,8 +21,8 @@ class RecoverTroubleTest {
     private static final String ASK = "recover cluster from 10.0.1.1";
     private static final String WHY = " because the rack lost power";
 
-    private static RehearsalBot loneSurvivor() {
-        var bot = new RehearsalBot(new Size(3, 0, 0));
+    private static TestBot loneSurvivor() {
+        var bot = new TestBot(new Size(3, 0, 0));
         bot.cluster.kill(1);
         bot.cluster.wipe(2);
         bot.cluster.wipe(3);
@@ -46,7 +46,7 @@ class RecoverTroubleTest {
 
     @Test
     void a_quorum_that_came_back_after_the_plan_was_posted_makes_it_void() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.wipe(3);
             bot.cluster.kill(2);
             bot.cluster.breakEtcd(2);
@@ -63,7 +63,7 @@ class RecoverTroubleTest {
 
     @Test
     void a_quorum_that_comes_back_in_mid_run_voids_the_plan_without_a_person() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.comeBackAt(1, List.of(2, 3));
             List.of(2, 3).forEach(bot.cluster::kill);
             bot.interceptor.before("Disable", () -> List.of(2, 3).forEach(bot.cluster::revive));
@@ -80,7 +80,7 @@ class RecoverTroubleTest {
     /// `health` advises this recovery, and the refusal sent people back to `health`.
     @Test
     void who_wants_the_data_of_a_running_member_is_told_to_stop_it_first() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.corrupt(1);
 
             assertThat(bot.refusal("alice", ASK + WHY)).contains("run `systemctl stop etcd2.service` on 10.0.1.1");
@@ -91,7 +91,7 @@ class RecoverTroubleTest {
 
     @Test
     void a_cluster_that_serves_is_not_said_to_have_lost_its_quorum() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.leads(3);
             bot.cluster.kill(2);
             bot.interceptor.hidden.add("10.0.1.1");
@@ -131,7 +131,7 @@ class RecoverTroubleTest {
     /// Without a quorum it answers no client, so only its unit shows that it is back.
     @Test
     void a_lost_host_that_wakes_up_stops_everything_before_the_survivor_starts_alone() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.kill(1);
             bot.cluster.wipe(2);
             bot.cluster.powerOff(3);
@@ -145,7 +145,7 @@ class RecoverTroubleTest {
     /// Guards against recording the refusal but running the step anyway.
     @Test
     void a_step_whose_check_before_it_does_not_hold_is_not_done() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.kill(1);
             bot.cluster.wipe(2);
             bot.cluster.freeze(3);
@@ -185,7 +185,7 @@ class RecoverTroubleTest {
         }
     }
 
-    private static void isTakenBack(RehearsalBot bot) throws InterruptedException {
+    private static void isTakenBack(TestBot bot) throws InterruptedException {
         var told = bot.told();
         bot.says("bob", "abort");
         assertThat(bot.outcomeAfter(told).text())
@@ -218,7 +218,7 @@ class RecoverTroubleTest {
     @Test
     void an_abort_after_the_lone_start_names_each_host_that_is_held_down_and_its_way_back()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.comeBackAt(1, List.of(2, 3));
             bot.interceptor.before("Add", () -> bot.stops("bob"));
             bot.runs(ASK);
@@ -248,7 +248,7 @@ class RecoverTroubleTest {
         }
     }
 
-    private static void unmasks(RehearsalBot bot, int number) {
+    private static void unmasks(TestBot bot, int number) {
         var host = new Address("10.0.1." + number);
         var _ = bot.cluster.act(new Action.UnmaskAndReload(host, "etcd2.service"), Duration.ofSeconds(1));
     }
@@ -256,7 +256,7 @@ class RecoverTroubleTest {
     /// A running member does not report entries that it has not committed, and those may have been acknowledged.
     @Test
     void a_host_that_turns_out_to_hold_more_stops_everything_before_the_lone_start() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(5, 0, 0))) {
+        try (var bot = new TestBot(new Size(5, 0, 0))) {
             List.of(5, 4).forEach(bot.cluster::wipe);
             bot.cluster.kill(2);
             bot.cluster.wipe(3);
@@ -277,7 +277,7 @@ class RecoverTroubleTest {
     /// If restarted under its old id, the member would vote without knowing what it has agreed to.
     @Test
     void a_wiped_disk_is_left_out_of_the_joint_start_and_replaced_afterwards() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             var old = bot.cluster.memberOn(3);
             bot.cluster.wipe(3);
             bot.cluster.kill(2);
@@ -295,7 +295,7 @@ class RecoverTroubleTest {
     /// Two of three voters have their data; the configuration still names the two that were removed before.
     @Test
     void members_that_have_left_do_not_count_while_their_hosts_are_still_endpoints() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(5, 0, 0))) {
+        try (var bot = new TestBot(new Size(5, 0, 0))) {
             for (var number : List.of(5, 4)) {
                 var told = bot.told();
                 bot.runs("remove member 10.0.1." + number);
@@ -316,7 +316,7 @@ class RecoverTroubleTest {
     /// Otherwise the guard would refuse the add at each retry, after the point of no return.
     @Test
     void before_there_were_learners_the_second_voter_joins_the_lone_one_all_the_same() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0), "3.3.27")) {
+        try (var bot = new TestBot(new Size(3, 0, 0), "3.3.27")) {
             bot.cluster.kill(1);
             bot.cluster.wipe(2);
             bot.cluster.wipe(3);
@@ -343,7 +343,7 @@ class RecoverTroubleTest {
 
     @Test
     void after_a_start_without_an_answer_the_journal_of_the_next_host_is_followed() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             List.of(1, 2, 3).forEach(bot.cluster::kill);
             bot.interceptor.before("Start", () -> bot.cluster.inject(Failure.ANSWER_LOST));
             bot.runs(ASK);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.run.RunEvent;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +14,7 @@ class RecoveryWaitsTest {
     private static final String ASK = "recover cluster from 10.0.1.1";
     private static final String RESTART = "Reload Fence";
 
-    private static void loseQuorum(RehearsalBot bot) {
+    private static void loseQuorum(TestBot bot) {
         bot.cluster.kill(1);
         bot.cluster.wipe(2);
         bot.cluster.wipe(3);
@@ -23,7 +23,7 @@ class RecoveryWaitsTest {
 
     @Test
     void a_survivor_whose_log_has_all_its_data_is_started_once() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             loseQuorum(bot);
             bot.runs(ASK);
 
@@ -35,7 +35,7 @@ class RecoveryWaitsTest {
 
     @Test
     void a_survivor_whose_log_may_lack_entries_takes_a_snapshot_and_restarts() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             loseQuorum(bot);
             bot.interceptor.logsAreWhole = false;
             bot.runs(ASK);
@@ -48,7 +48,7 @@ class RecoveryWaitsTest {
 
     @Test
     void nothing_is_started_if_the_log_has_lost_entries_since_the_plan() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             loseQuorum(bot);
             bot.interceptor.before("CopyData", () -> bot.interceptor.logsAreWhole = false);
             bot.runs(ASK);
@@ -60,7 +60,7 @@ class RecoveryWaitsTest {
 
     @Test
     void the_third_member_is_added_when_the_second_has_been_up_for_five_seconds() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             loseQuorum(bot);
             bot.interceptor.before("Promote", () -> {
                 bot.clock.advance(Duration.ofMillis(700));
@@ -77,7 +77,7 @@ class RecoveryWaitsTest {
     }
 
     /// The newest run, with the texts of its drop-ins.
-    private static String recorded(RehearsalBot bot) {
+    private static String recorded(TestBot bot) {
         return bot.record().toString();
     }
 }

@@ -16,9 +16,9 @@ import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
 import dev.quorate.runbooks.stage.Refused;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -191,7 +191,7 @@ class RestoreTest {
     /// The restore's card names the id of a cluster that was never created.
     @Test
     void a_restore_that_nobody_approved_does_not_make_a_stranger_of_the_cluster() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.runs("remove member 10.0.1.3");
             bot.outcome();
             bot.cluster.reboot(3);
@@ -205,7 +205,7 @@ class RestoreTest {
     /// Clients write to the restored cluster, and no snapshot has those writes.
     @Test
     void a_restored_majority_that_serves_is_not_taken_down_again_by_an_abort() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.wipe(2);
             bot.runs("replace member 10.0.1.2");
             bot.outcome();
@@ -229,7 +229,7 @@ class RestoreTest {
     @Test
     void three_wiped_hosts_become_a_healthy_cluster_again_from_the_snapshot_that_a_plan_once_saved()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.wipe(2);
             bot.runs("replace member 10.0.1.2");
             bot.outcome();
@@ -248,7 +248,7 @@ class RestoreTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void the_restore_goes_on_without_the_hosts_that_are_named_as_lost(int left) throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.runs("save snapshot");
             bot.outcome();
             for (var number = 1; number <= 3; number++) {

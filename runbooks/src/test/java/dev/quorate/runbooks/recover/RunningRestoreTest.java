@@ -13,7 +13,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.PortInterceptor;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ class RunningRestoreTest {
     /// The act that gives the restored cluster a majority.
     private static final int SECOND_START = 23;
 
-    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 0), "3.6.7");
+    private final TestBot bot = new TestBot(new SimulatedCluster.Size(3, 0, 0), "3.6.7");
 
     /// The last write that the client saw succeed.
     private volatile long acknowledged;

@@ -10,9 +10,9 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A cluster that has several versions of its data, of which people choose one.
 final class SplitRecoveryTest {
-    private final RehearsalBot bot = new RehearsalBot(3);
+    private final TestBot bot = new TestBot(3);
     private final SimulatedMachines machines = new SimulatedMachines(bot.cluster, bot.clock);
 
     @AfterEach

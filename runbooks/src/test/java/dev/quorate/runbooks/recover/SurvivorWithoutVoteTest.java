@@ -18,9 +18,9 @@ import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -108,8 +108,8 @@ class SurvivorWithoutVoteTest {
 
     /// The first host goes on alone and gets as far as its first learner, on the second. Then it is gone for good,
     /// and the others reboot.
-    private static RehearsalBot interrupted() throws InterruptedException {
-        var bot = new RehearsalBot(new Size(3, 0, 0), "3.6.17");
+    private static TestBot interrupted() throws InterruptedException {
+        var bot = new TestBot(new Size(3, 0, 0), "3.6.17");
         bot.pinned = Optional.of(status(bot, 1).clusterId());
         bot.dieAndReturn();
         bot.cluster.write();
@@ -131,23 +131,23 @@ class SurvivorWithoutVoteTest {
         return bot;
     }
 
-    private static EndpointView.Status status(RehearsalBot bot, int number) {
+    private static EndpointView.Status status(TestBot bot, int number) {
         var endpoint = bot.cluster.inventory(List.of()).endpoints().get(number - 1);
         return ((EndpointView.Answered) bot.cluster.observe(endpoint, Duration.ofSeconds(1))).status();
     }
 
-    private static long revisionOnDisk(RehearsalBot bot) {
+    private static long revisionOnDisk(TestBot bot) {
         var read = bot.cluster.readLogInUse(Scene.address(2), "/var/lib/etcd2", Duration.ofSeconds(1));
         return ((WalResult.Read) read).database().orElseThrow().revision();
     }
 
-    private static String runs(RehearsalBot bot, String ask) throws InterruptedException {
+    private static String runs(TestBot bot, String ask) throws InterruptedException {
         var told = bot.told();
         bot.runs(ask);
         return bot.outcomeAfter(told).text();
     }
 
-    private static String aborts(RehearsalBot bot) throws InterruptedException {
+    private static String aborts(TestBot bot) throws InterruptedException {
         var told = bot.told();
         bot.says("bob", "abort");
         return bot.outcomeAfter(told).text();
@@ -168,7 +168,7 @@ class SurvivorWithoutVoteTest {
 
     @Test
     void a_promoted_member_votes_although_its_database_says_learner() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0), "3.5.16")) {
+        try (var bot = new TestBot(new Size(3, 0, 0), "3.5.16")) {
             bot.cluster.wipe(2);
             assertThat(runs(bot, "replace member 10.0.1.2")).startsWith("done: ");
             bot.cluster.kill(2);

@@ -10,9 +10,9 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PlannedStarts;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Test;
 final class UpgradeByRecoveryTest {
     private static final String RESTORE = "restore cluster from latest";
 
-    private static RehearsalBot withSnapshot() throws InterruptedException {
-        var bot = new RehearsalBot(3);
+    private static TestBot withSnapshot() throws InterruptedException {
+        var bot = new TestBot(3);
         bot.runs("save snapshot");
         assertThat(bot.outcome().text()).startsWith("done: ");
         return bot;
     }
 
-    private static void installNewer(RehearsalBot bot) {
+    private static void installNewer(TestBot bot) {
         List.of(1, 2, 3).forEach(host -> bot.cluster.install(host, new Version(3, 5, 36)));
     }
 

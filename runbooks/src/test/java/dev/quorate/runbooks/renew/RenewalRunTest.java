@@ -15,7 +15,7 @@ import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /// Whole runs, on simulated hosts that have certificate files.
 final class RenewalRunTest {
-    private final RehearsalBot bot = new RehearsalBot(3);
+    private final TestBot bot = new TestBot(3);
     private final Map<Address, CertificateFiles> files = new ConcurrentHashMap<>();
     private final Map<Address, CertificateChain> kept = new ConcurrentHashMap<>();
     private volatile Consumer<TestCertificate> onThirdHost = _ -> {};

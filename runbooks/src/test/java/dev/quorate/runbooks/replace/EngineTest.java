@@ -8,7 +8,7 @@ import dev.quorate.core.port.People.Account;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,13 +18,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EngineTest {
     private static final String ASK = "replace member 10.0.1.2 because it is dead";
 
-    private static RehearsalBot broken(int size) {
-        var bot = new RehearsalBot(size);
+    private static TestBot broken(int size) {
+        var bot = new TestBot(size);
         bot.cluster.wipe(2);
         return bot;
     }
 
-    private static void nothingWasDone(RehearsalBot bot) {
+    private static void nothingWasDone(TestBot bot) {
         assertThat(bot.cluster.acts()).isEmpty();
     }
 
@@ -151,7 +151,7 @@ class EngineTest {
 
     @Test
     void members_lists_ids_roles_and_addresses() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             assertThat(bot.answer("dave", "members").lines())
                     .hasSize(4)
                     .anyMatch(line -> line.contains(bot.cluster.leader() + " ") && line.contains("leader"));
@@ -160,7 +160,7 @@ class EngineTest {
 
     @Test
     void whoami_tells_the_person_and_what_they_may() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             assertThat(bot.answer("bob", "whoami")).isEqualTo("unix:bob is bob, of etcd-oncall");
             assertThat(bot.answer("dave", "whoami"))
                     .isEqualTo("unix:dave is dave, in no group. You can ask for plans, but not approve them.");
@@ -170,7 +170,7 @@ class EngineTest {
 
     @Test
     void clusters_help_and_status_answer_strangers_too() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             assertThat(bot.answer("eve", "clusters")).startsWith("prod-eu: http://10.0.1.1:2379, ");
             assertThat(bot.answer("eve", "help")).contains("replace member X", "approve PLAN");
             assertThat(bot.answer("eve", "status")).isEqualTo("Nothing is open in this room.");

@@ -6,7 +6,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,7 +32,7 @@ class InjectedFailuresTest {
     @ParameterizedTest(name = "{1} at act {0}")
     @MethodSource("everywhere")
     void a_mishap_anywhere_ends_well_and_no_act_is_made_twice(int act, Failure mishap) throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.kill(2);
             bot.interceptor.beforeAct(act, () -> bot.cluster.inject(mishap));
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it is dead"));
@@ -49,7 +49,7 @@ class InjectedFailuresTest {
 
     @Test
     void not_now_nine_times_in_a_row_asks_a_person_and_retry_goes_on() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Add", () -> {
                 for (var i = 0; i < 9; i++) {
@@ -67,7 +67,7 @@ class InjectedFailuresTest {
 
     @Test
     void what_never_arrives_is_tried_three_times_and_then_a_person_decides() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Add", () -> {
                 for (var i = 0; i < 3; i++) {
@@ -88,7 +88,7 @@ class InjectedFailuresTest {
     @Test
     void a_start_without_an_answer_has_happened_once_the_unit_runs_though_its_member_hangs()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Start", () -> {
                 bot.cluster.inject(Failure.ANSWER_LOST);
@@ -108,7 +108,7 @@ class InjectedFailuresTest {
     @Test
     void survivors_that_freeze_during_the_removal_leave_it_unknown_until_they_thaw_and_it_happens_once()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             var frozen = follower(bot);
             bot.interceptor.before("Remove", () -> {
@@ -124,7 +124,7 @@ class InjectedFailuresTest {
 
     @Test
     void survivors_that_stay_frozen_ask_a_person_and_the_removal_still_happens_once() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             var frozen = follower(bot);
             bot.interceptor.before("Remove", () -> bot.cluster.freeze(frozen));
@@ -140,7 +140,7 @@ class InjectedFailuresTest {
         }
     }
 
-    private static int follower(RehearsalBot bot) {
+    private static int follower(TestBot bot) {
         return bot.cluster.leader().equals(bot.cluster.memberOn(1)) ? 3 : 1;
     }
 }

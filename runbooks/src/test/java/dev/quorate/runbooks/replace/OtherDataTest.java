@@ -6,14 +6,14 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
 
 /// All voters are healthy, and one of them holds other data.
 class OtherDataTest {
     @Test
     void a_run_does_not_end_well_while_a_member_holds_other_data() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
@@ -29,7 +29,7 @@ class OtherDataTest {
     /// Undoing the join would not repair another member's data.
     @Test
     void an_abort_then_takes_nothing_back() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
@@ -45,7 +45,7 @@ class OtherDataTest {
 
     @Test
     void once_the_data_is_the_same_again_retry_ends_it_well() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
@@ -58,7 +58,7 @@ class OtherDataTest {
 
     @Test
     void a_healthy_member_with_other_data_is_replaced_and_leaves_before_it_is_stopped() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.corrupt(bot.following());
             bot.says("bob", "approve " + bot.plan("replace member " + odd(bot) + " because its data differs"));
             assertThat(bot.awaits(RunState.DONE, RunState.NEEDS_PERSON).text()).startsWith("done:");
@@ -70,7 +70,7 @@ class OtherDataTest {
     @Test
     void of_a_corrupt_cluster_the_odd_member_is_replaced_and_the_alarm_goes_once_it_has_left()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.corrupt(bot.leading());
             bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
             var leader = bot.leading();
@@ -86,7 +86,7 @@ class OtherDataTest {
     /// etcd 3.6 raises alarms for one member after another, also for healthy ones while the corrupt one leads.
     @Test
     void more_alarms_of_the_kind_do_not_stop_the_run_that_ends_them() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.corrupt(3);
             bot.cluster.raise(new Alarm(bot.cluster.memberOn(3), Alarm.Kind.CORRUPT));
             var plan = bot.plan("replace member 10.0.1.3 because its data is corrupt");
@@ -100,7 +100,7 @@ class OtherDataTest {
 
     @Test
     void of_a_corrupt_cluster_nobody_else_is_touched() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.corrupt(3);
             bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
             assertThat(bot.refusal("alice", "replace member 10.0.1.2"))
@@ -112,7 +112,7 @@ class OtherDataTest {
 
     @Test
     void without_a_majority_that_agrees_nothing_is_planned() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.corrupt(2);
             bot.cluster.corrupt(3);
             bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
@@ -126,7 +126,7 @@ class OtherDataTest {
 
     @Test
     void health_names_the_odd_member_and_is_not_well() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.corrupt(3);
             assertThat(bot.answer("alice", "health"))
                     .contains(
@@ -140,7 +140,7 @@ class OtherDataTest {
     /// Moving the member that has the right data would leave the others with their wrong data.
     @Test
     void a_healthy_member_with_other_data_is_not_moved_away() throws InterruptedException {
-        try (var bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 1))) {
+        try (var bot = new TestBot(new SimulatedCluster.Size(3, 0, 1))) {
             bot.cluster.corrupt(2);
             bot.cluster.corrupt(3);
             assertThat(bot.refusal("alice", "move member 10.0.1.1 to 10.0.1.4"))
@@ -154,7 +154,7 @@ class OtherDataTest {
 
     @Test
     void the_data_is_compared_once_more_before_the_old_member_leaves() throws InterruptedException {
-        try (var bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 1))) {
+        try (var bot = new TestBot(new SimulatedCluster.Size(3, 0, 1))) {
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.runs("move member 10.0.1.2 to 10.0.1.4");
             assertThat(bot.outcome().text()).contains("10.0.1.3 holds different data from the majority");
@@ -164,7 +164,7 @@ class OtherDataTest {
 
     @Test
     void so_it_is_before_a_healthy_member_is_removed() throws InterruptedException {
-        try (var bot = new RehearsalBot(2)) {
+        try (var bot = new TestBot(2)) {
             bot.interceptor.before("Save", () -> bot.cluster.corrupt(2));
             bot.runs("remove member 10.0.1.2");
             assertThat(bot.outcome().text()).contains("the voters hold different data");
@@ -172,7 +172,7 @@ class OtherDataTest {
         }
     }
 
-    private static String odd(RehearsalBot bot) {
+    private static String odd(TestBot bot) {
         return "10.0.1." + bot.following();
     }
 }

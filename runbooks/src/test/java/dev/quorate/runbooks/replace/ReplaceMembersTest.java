@@ -17,9 +17,9 @@ import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
 import dev.quorate.runbooks.stage.Refused;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,13 +45,13 @@ class ReplaceMembersTest {
                                 "Bring it up.")));
     }
 
-    private static void finishes(RehearsalBot bot, String ask) throws InterruptedException {
+    private static void finishes(TestBot bot, String ask) throws InterruptedException {
         bot.runs(ask);
         var outcome = bot.outcome();
         assertThat(((Notice.RunChanged) outcome).state()).as(outcome.text()).isEqualTo(RunState.DONE);
     }
 
-    private static List<String> hosts(RehearsalBot bot) {
+    private static List<String> hosts(TestBot bot) {
         return bot.cluster.members().stream()
                 .filter(Member::voter)
                 .map(Member::where)
@@ -65,7 +65,7 @@ class ReplaceMembersTest {
                 "replace-with",
                 PlanText.of(new RunbookCall(new ReplaceMembers(), "replace members 10.0.1.2 with 10.0.1.4", gone(3))
                         .plan()));
-        try (var bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 1))) {
+        try (var bot = new TestBot(new SimulatedCluster.Size(3, 0, 1))) {
             bot.cluster.powerOff(2);
 
             finishes(bot, "replace member 10.0.1.2 with 10.0.1.4");
@@ -78,7 +78,7 @@ class ReplaceMembersTest {
     @ParameterizedTest
     @ValueSource(strings = {"", " with 10.0.1.6,10.0.1.7", " with 10.0.1.6, 10.0.1.2"})
     void two_dead_members_of_five_leave_before_anybody_joins(String with) throws InterruptedException {
-        try (var bot = new RehearsalBot(new SimulatedCluster.Size(5, 0, 2))) {
+        try (var bot = new TestBot(new SimulatedCluster.Size(5, 0, 2))) {
             bot.cluster.wipe(2);
             bot.cluster.wipe(4);
 
@@ -93,7 +93,7 @@ class ReplaceMembersTest {
 
     @Test
     void abort_during_the_second_joining_keeps_the_first_new_member() throws InterruptedException {
-        try (var bot = new RehearsalBot(new SimulatedCluster.Size(5, 0, 0))) {
+        try (var bot = new TestBot(new SimulatedCluster.Size(5, 0, 0))) {
             bot.cluster.wipe(2);
             bot.cluster.wipe(4);
             bot.cluster.breakEtcd(4);

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
 
 class ReplaceStoryTest {
     @Test
     void a_dead_voter_leaves_before_its_successor_joins() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             var old = bot.cluster.memberOn(2);
             bot.cluster.wipe(2);
             var plan = bot.plan("replace member 10.0.1.2 because its disk died");
@@ -28,7 +28,7 @@ class ReplaceStoryTest {
 
     @Test
     void an_answer_that_is_lost_is_found_out_by_looking() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.kill(2);
             var plan = bot.plan("replace member node2 because it is dead");
             for (var i = 0; i < 20; i++) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
 
 /// Tests runs that are stopped, aborted, or halted by drift.
@@ -14,13 +14,13 @@ class StopAndDriftTest {
         RunState.STOPPED, RunState.NEEDS_PERSON, RunState.DONE, RunState.FAILED, RunState.VOID
     };
 
-    private static String acts(RehearsalBot bot) {
+    private static String acts(TestBot bot) {
         return bot.kinds();
     }
 
     @Test
     void a_stop_finishes_the_step_that_runs_and_resume_goes_on() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Remove", () -> bot.stops("bob"));
             bot.says("bob", "approve " + bot.plan(ASK));
@@ -38,7 +38,7 @@ class StopAndDriftTest {
     }
 
     /// Stops and aborts a run, and checks that its first steps are undone.
-    private static void isGivenUp(RehearsalBot bot) throws InterruptedException {
+    private static void isGivenUp(TestBot bot) throws InterruptedException {
         bot.interceptor.before("Fence", () -> bot.stops("alice"));
         bot.says("bob", "approve " + bot.plan(ASK));
         assertThat(bot.awaits(AT_REST).text()).startsWith("stopped: Steps 1 to 2 of");
@@ -49,7 +49,7 @@ class StopAndDriftTest {
 
     @Test
     void an_abort_before_the_point_of_no_return_starts_what_systemd_kept_starting() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.breakEtcd(2);
             bot.cluster.kill(2);
             bot.cluster.revive(2);
@@ -66,7 +66,7 @@ class StopAndDriftTest {
     @Test
     void an_abort_starts_a_fenced_voter_again_also_when_another_one_has_died_and_quorum_with_it()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.breakEtcd(2);
             bot.cluster.kill(2);
             bot.cluster.revive(2);
@@ -87,7 +87,7 @@ class StopAndDriftTest {
 
     @Test
     void an_abort_leaves_stopped_what_somebody_had_stopped_before() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.kill(2);
             isGivenUp(bot);
             assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload");
@@ -100,7 +100,7 @@ class StopAndDriftTest {
     /// has agreed to.
     @Test
     void an_abort_never_starts_etcd_on_an_empty_disk() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             isGivenUp(bot);
             assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload");
@@ -110,7 +110,7 @@ class StopAndDriftTest {
     /// A removed member's log is not restored, because etcd would report READY with it and then exit.
     @Test
     void an_abort_after_it_goes_back_to_it_and_says_what_is_left() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.kill(2);
             bot.interceptor.before("SetAside", () -> bot.stops("bob"));
             bot.says("bob", "approve " + bot.plan(ASK));
@@ -126,7 +126,7 @@ class StopAndDriftTest {
     @Test
     void somebody_who_adds_a_member_after_the_plan_was_posted_makes_it_void_and_nothing_is_changed()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             var plan = bot.plan(ASK);
             bot.cluster.addExternally(new Url("http", "10.0.1.9", 2380));
@@ -140,7 +140,7 @@ class StopAndDriftTest {
 
     @Test
     void a_survivor_that_dies_after_the_plan_was_posted_makes_it_void() throws InterruptedException {
-        try (var bot = new RehearsalBot(5)) {
+        try (var bot = new TestBot(5)) {
             bot.cluster.wipe(2);
             var plan = bot.plan(ASK);
             bot.cluster.kill(3);
@@ -152,7 +152,7 @@ class StopAndDriftTest {
 
     @Test
     void a_target_that_comes_back_after_the_plan_was_posted_is_not_touched() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.kill(2);
             var plan = bot.plan(ASK);
             bot.cluster.revive(2);
@@ -165,7 +165,7 @@ class StopAndDriftTest {
     @Test
     void a_survivor_that_dies_in_the_middle_stops_the_run_and_retry_goes_on_only_when_it_is_back()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(5)) {
+        try (var bot = new TestBot(5)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("WriteDropIn", () -> bot.cluster.kill(4));
             bot.says("bob", "approve " + bot.plan(ASK));
@@ -192,7 +192,7 @@ class StopAndDriftTest {
     @Test
     void a_second_member_that_dies_between_the_removal_and_the_add_costs_quorum_and_the_run_waits_for_it()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Add", () -> bot.cluster.kill(3));
             bot.says("bob", "approve " + bot.plan(ASK));
@@ -209,7 +209,7 @@ class StopAndDriftTest {
     @Test
     void a_run_that_meets_another_world_on_its_way_back_is_given_up_and_frees_the_cluster()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.kill(2);
             bot.interceptor.before("Fence", () -> bot.stops("alice"));
             bot.says("bob", "approve " + bot.plan(ASK));
@@ -227,7 +227,7 @@ class StopAndDriftTest {
 
     @Test
     void a_stop_is_handled_while_a_step_waits_until_it_can_begin() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("UnmaskAndReload", () -> {
                 bot.cluster.swapDisk(2, bot.cluster.leader());
@@ -241,7 +241,7 @@ class StopAndDriftTest {
 
     @Test
     void a_step_that_waited_does_not_begin_in_a_world_that_changed_meanwhile() throws InterruptedException {
-        try (var bot = new RehearsalBot(5)) {
+        try (var bot = new TestBot(5)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("UnmaskAndReload", () -> {
                 bot.cluster.swapDisk(2, bot.cluster.leader());
@@ -259,7 +259,7 @@ class StopAndDriftTest {
 
     @Test
     void orders_that_do_not_fit_are_refused_with_those_that_do() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             assertThat(bot.refusal("bob", "stop")).contains("No run is under way in prod-eu.");
             bot.cluster.wipe(2);
             bot.interceptor.before("Fence", () -> bot.stops("bob"));

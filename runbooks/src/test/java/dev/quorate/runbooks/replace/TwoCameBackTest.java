@@ -3,7 +3,7 @@ package dev.quorate.runbooks.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class TwoCameBackTest {
     @Test
     void health_names_the_member_that_has_more_and_the_revision_that_was() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             assertThat(bot.reply("alice", "health").text()).startsWith("prod-eu is healthy: ");
             bot.cluster.comeBackAt(1, List.of(2, 3));
             assertThat(bot.reply("alice", "health").text())
@@ -27,7 +27,7 @@ class TwoCameBackTest {
 
     @Test
     void nobody_replaces_it() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.comeBackAt(20, List.of(2, 3));
             assertThat(bot.refusal("alice", "replace member 10.0.1.1 because it does not come back"))
                     .contains("the healthy two hold revision 20, 10.0.1.1 has revision 41");
@@ -37,7 +37,7 @@ class TwoCameBackTest {
     /// The member's log is read again once its unit is fenced.
     @Test
     void a_run_stops_before_the_point_of_no_return() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.breakEtcd(1);
             bot.cluster.kill(1);
             bot.cluster.revive(1);
@@ -53,7 +53,7 @@ class TwoCameBackTest {
     /// If the member ran with the other two, its data would be overwritten.
     @Test
     void an_abort_does_not_start_it_again() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
+        try (var bot = new TestBot(3)) {
             bot.cluster.breakEtcd(1);
             bot.cluster.kill(1);
             bot.cluster.revive(1);

@@ -3,7 +3,7 @@ package dev.quorate.runbooks.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
 
 /// What may happen before a member is gone, and after it.
@@ -11,15 +11,15 @@ class ShrinkTroubleTest {
     private static final String ASK = "remove member 10.0.1.2";
 
     /// Returns a bot with this many voters, where the member on 10.0.1.2 does not lead.
-    private static RehearsalBot following(int voters) {
-        var bot = new RehearsalBot(new Size(voters, 0, 0));
+    private static TestBot following(int voters) {
+        var bot = new TestBot(new Size(voters, 0, 0));
         if (bot.leading() == 2) {
             bot.leads(3);
         }
         return bot;
     }
 
-    private static String acts(RehearsalBot bot) {
+    private static String acts(TestBot bot) {
         return bot.kinds().replace("MoveLeader", "").strip();
     }
 
@@ -94,7 +94,7 @@ class ShrinkTroubleTest {
     @Test
     void the_dead_one_of_two_that_are_down_goes_and_the_end_asks_for_no_more_than_was_healthy()
             throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(5, 0, 0))) {
+        try (var bot = new TestBot(new Size(5, 0, 0))) {
             bot.cluster.kill(2);
             bot.cluster.kill(3);
             bot.runs(ASK);
@@ -105,7 +105,7 @@ class ShrinkTroubleTest {
 
     @Test
     void a_stale_directory_with_another_member_s_log_is_not_touched() throws InterruptedException {
-        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+        try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.swapDisk(2, bot.cluster.memberOn(3));
             assertThat(bot.refusal("alice", ASK)).contains("the wrong host, the wrong disk or an old copy");
             assertThat(bot.refusal("alice", "replace member 10.0.1.2"))

@@ -15,8 +15,8 @@ import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.Story;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -139,7 +139,7 @@ final class World {
     private SimulatedProcess begun() {
         var made = new SimulatedProcess(
                 this,
-                self -> RehearsalBot.builder(self, new FaultyStore(this, self).store())
+                self -> TestBot.builder(self, new FaultyStore(this, self).store())
                         .clusters(List.of(watchedBy(self)))
                         .people(SimulatedPeople.roster())
                         .build());

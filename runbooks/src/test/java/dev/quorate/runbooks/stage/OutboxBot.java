@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 
 /// The test bot in a chat that is always down, so tests read its notices from the outbox. Tests can change its people
 /// and what is known about their accounts.
-public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, People {
+public final class OutboxBot extends TestBot implements ChatPort.Queued, People {
     public static final String ROOM = "slack:C1";
 
     public final Map<String, Set<String>> groups = new ConcurrentHashMap<>(Map.of(

@@ -24,7 +24,7 @@ public final class ProbedHosts implements ForwardingHosts {
     }
 
     /// Restarts the bot with such hosts.
-    public static ProbedHosts of(RehearsalBot bot) {
+    public static ProbedHosts of(TestBot bot) {
         var probed = new ProbedHosts(bot.interceptor);
         bot.entries = entry -> List.of(new ClusterPorts(entry.inventory(), entry.etcd(), probed));
         bot.dieAndReturn();

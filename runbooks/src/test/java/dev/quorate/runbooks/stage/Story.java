@@ -256,8 +256,8 @@ public enum Story {
     }
 
     /// Returns a bot whose cluster has been through this story's past events.
-    public RehearsalBot begin() {
-        var bot = new RehearsalBot(size(), version);
+    public TestBot begin() {
+        var bot = new TestBot(size(), version);
         inject(bot.cluster);
         return bot;
     }
@@ -287,7 +287,7 @@ public enum Story {
     }
 
     /// Returns the ask with the leader and a follower of this bot's cluster filled in.
-    public String ask(RehearsalBot bot) {
+    public String ask(TestBot bot) {
         return ask(bot.leading());
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /// The test bot with three chats. Slack and Discord are away all the time: what they would
 /// be told is read from the outbox. People sit at the console. Everybody has an account in each chat.
-public final class ThreeChatBot extends RehearsalBot {
+public final class ThreeChatBot extends TestBot {
     public static final String SLACK = "slack:C1";
     public static final String DISCORD = "discord:1";
     public static final String CONSOLE = CONSOLE_ROOM;

@@ -10,9 +10,9 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import dev.quorate.runbooks.stage.Flavor;
-import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
@@ -29,8 +29,8 @@ class QuotaOverrideTest {
     private static final String REPLACE = "replace member 10.0.1.2";
     private static final String ADD = "add member node4 at 10.0.1.4";
 
-    private static RehearsalBot withLongLog(Size size, String version) {
-        var bot = new RehearsalBot(size, version);
+    private static TestBot withLongLog(Size size, String version) {
+        var bot = new TestBot(size, version);
         IntStream.rangeClosed(1, size.members() + size.proxies() + size.spares())
                 .forEach(host -> bot.cluster.leaveFree(host, 20 * GIB));
         bot.cluster.databases().keepInLogs(2 * GIB);
@@ -41,7 +41,7 @@ class QuotaOverrideTest {
         return scenes.dead(3, 2).host(1, host -> host.memberBytes = 2 * GIB).host(2, host -> host.freeBytes = 20 * GIB);
     }
 
-    private static String run(RehearsalBot bot, String ask) throws InterruptedException {
+    private static String run(TestBot bot, String ask) throws InterruptedException {
         bot.clock.advance(Duration.ofSeconds(1));
         var told = bot.told();
         bot.runs(ask);

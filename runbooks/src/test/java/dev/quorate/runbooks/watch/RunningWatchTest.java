@@ -20,7 +20,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchSettings;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -89,7 +89,7 @@ final class RunningWatchTest {
 
     private Engine watchEvery(Duration every) {
         var clusterPorts = new ClusterPorts(cluster.inventory(List.of("console:ops")), new Ports(), new Ports());
-        var engine = RehearsalBot.builder(clock, new MemoryAuditRecord().toStore())
+        var engine = TestBot.builder(clock, new MemoryAuditRecord().toStore())
                 .clusters(List.of(clusterPorts))
                 .onCall()
                 .watch(new WatchSettings(Map.of(PROD, Set.of()), false, every))

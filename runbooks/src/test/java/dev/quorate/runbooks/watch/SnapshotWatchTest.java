@@ -29,7 +29,7 @@ import dev.quorate.core.watch.polling.ExpectedDisruption;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import dev.quorate.core.watch.polling.WatchStore;
 import dev.quorate.runbooks.stage.PortInterceptor;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class SnapshotWatchTest {
     private static final ClusterName PROD = new ClusterName("prod");
 
-    private final SettableClock clock = new SettableClock(RehearsalBot.START);
+    private final SettableClock clock = new SettableClock(TestBot.START);
     private final SimulatedCluster cluster = new SimulatedCluster(PROD, 3, clock);
     private final PortInterceptor hosts = new PortInterceptor(cluster);
     private final List<Notice.Incident> told = new CopyOnWriteArrayList<>();

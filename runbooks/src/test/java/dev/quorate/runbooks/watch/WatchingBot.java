@@ -24,7 +24,7 @@ import dev.quorate.core.watch.Watch;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.stage.FailingStore;
 import dev.quorate.runbooks.stage.PortInterceptor;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,10 +49,10 @@ final class WatchingBot implements AutoCloseable {
     final List<Site> sites = new ArrayList<>();
     final FailingStore disk;
     final FakePager pager;
-    private final RehearsalBot bot;
+    private final TestBot bot;
 
     WatchingBot(boolean speaks, String... names) throws InterruptedException {
-        bot = RehearsalBot.unstarted(names[0], RehearsalBot.START);
+        bot = TestBot.unstarted(names[0], TestBot.START);
         clock = bot.clock;
         journal = bot.journal;
         chat = bot.chat;
@@ -84,7 +84,7 @@ final class WatchingBot implements AutoCloseable {
                         HostOutputSpool.NONE,
                         journal.toStore().sightings(),
                         disk))
-                .rule(RehearsalBot.approvals(1))
+                .rule(TestBot.approvals(1))
                 .people(people)
                 .watch(new WatchSettings(onCall, true, WatchSettings.EVERY))
                 .paging(new PagingTargets(
@@ -136,7 +136,7 @@ final class WatchingBot implements AutoCloseable {
 
     /// Says it in a thread, without a mention. Returns once it is dealt with.
     void overhears(String who, String text) {
-        var place = bot.newThread(RehearsalBot.CONSOLE_ROOM);
+        var place = bot.newThread(TestBot.CONSOLE_ROOM);
         var incoming = new IncomingMessage(
                 new People.Account("unix", who),
                 place,

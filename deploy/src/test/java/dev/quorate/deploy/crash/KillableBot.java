@@ -15,7 +15,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.store.SqliteAuditRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 /// A process to be killed: a whole bot with the real record, on a rehearsal cluster that survives. On an
 /// empty record it asks for what its incident calls for; on any other it recovers. A plan that waits for votes
 /// gets as many as it takes.
-final class RehearsedBot {
+final class KillableBot {
     private static final String WHY = " because it is time";
 
     private final Halts halts;
@@ -37,7 +37,7 @@ final class RehearsedBot {
     private final Engine engine;
     private final Operation incident;
 
-    private RehearsedBot(
+    private KillableBot(
             Operation incident,
             Halts halts,
             HaltingJournal journal,
@@ -48,9 +48,9 @@ final class RehearsedBot {
         this.incident = incident;
         this.halts = halts;
         this.journal = journal;
-        var one = RehearsalBot.approvals(1);
+        var one = TestBot.approvals(1);
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
-        engine = RehearsalBot.builder(clock, new Store(journal, store.outbox(), store.inbox(), store.disk()))
+        engine = TestBot.builder(clock, new Store(journal, store.outbox(), store.inbox(), store.disk()))
                 .cluster(kept.simulated().inventory(List.of("console:ops")), cluster)
                 .policy(new ApprovalPolicy(Map.of(Risk.CHANGING, one, Risk.DESTRUCTIVE, one, Risk.DISASTER, two)))
                 .onCall("alice", "bob", "carol")
@@ -72,7 +72,7 @@ final class RehearsedBot {
             if (isNew) {
                 incident.inject(cluster);
             }
-            new RehearsedBot(incident, halts, new HaltingJournal(record, halts), record.store(), cluster, clock).live();
+            new KillableBot(incident, halts, new HaltingJournal(record, halts), record.store(), cluster, clock).live();
         }
         Runtime.getRuntime().exit(0);
     }

@@ -59,7 +59,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The bot of all tests: the real engine on a simulated cluster, with its audit record in memory and people who talk
 /// to it at a console. A test that brings its own clock, store and chats takes only the engine, from `builder`.
-public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, ThreeChatBot {
+public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeChatBot {
     public static final Instant START = Instant.parse("2026-11-22T02:11:40Z");
     public static final String CONSOLE_ROOM = "console:ops";
     private static final Set<String> ON_CALL = Set.of("etcd-oncall");
@@ -96,25 +96,25 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
     /// The extra text that an approver of the newest plan must type.
     private String typed = "";
 
-    public RehearsalBot(int size) {
+    public TestBot(int size) {
         this(new SimulatedCluster.Size(size, 0, 0));
     }
 
-    public RehearsalBot(SimulatedCluster.Size size) {
+    public TestBot(SimulatedCluster.Size size) {
         this(size, ETCD_VERSION);
     }
 
     /// Starts a bot whose cluster runs this etcd version.
-    public RehearsalBot(SimulatedCluster.Size size, String version) {
+    public TestBot(SimulatedCluster.Size size, String version) {
         this("prod-eu", size, version, START);
         start();
     }
 
-    RehearsalBot(String name, Instant now) {
+    TestBot(String name, Instant now) {
         this(name, new SimulatedCluster.Size(3, 0, 0), ETCD_VERSION, now);
     }
 
-    private RehearsalBot(String name, SimulatedCluster.Size size, String version, Instant now) {
+    private TestBot(String name, SimulatedCluster.Size size, String version, Instant now) {
         this.size = size;
         clock = new SettableClock(now);
         cluster = new SimulatedCluster(
@@ -124,8 +124,8 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
     }
 
     /// Creates a bot with a cluster of three members. Configure it, then call `start`.
-    public static RehearsalBot unstarted(String clusterName, Instant now) {
-        return new RehearsalBot(clusterName, now);
+    public static TestBot unstarted(String clusterName, Instant now) {
+        return new TestBot(clusterName, now);
     }
 
     public static Builder builder(Clock clock, Store store) {

@@ -20,7 +20,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 
 /// The engine with its record and a console, on clusters in memory that each lost a member. Their clock is turned by
 /// hand.
-public final class Scene implements AutoCloseable {
+public final class ForgeryStage implements AutoCloseable {
     public static final String CONSOLE = "console:ops";
 
     /// The nine-member cluster that has lost its quorum. Its recovery plan fits on no card.
@@ -48,7 +48,7 @@ public final class Scene implements AutoCloseable {
     private final Engine engine;
 
     /// - `rooms`: the rooms of each cluster
-    public Scene(MemoryPeople memoryPeople, Map<String, List<String>> rooms) {
+    public ForgeryStage(MemoryPeople memoryPeople, Map<String, List<String>> rooms) {
         var memory = new MemoryAuditRecord().toStore();
         outbox = new KeptOutbox(memory.outbox());
         store = new Store(memory.journal(), outbox, memory.inbox());
@@ -57,7 +57,7 @@ public final class Scene implements AutoCloseable {
                 .map(entry -> watched(entry.getValue(), rooms.getOrDefault(entry.getKey(), List.of())))
                 .toList();
         // A forger makes a thousand attempts, and each must be refused for its own reason, not by the rate limit.
-        engine = RehearsalBot.builder(clock, store)
+        engine = TestBot.builder(clock, store)
                 .clusters(watched)
                 .people(memoryPeople)
                 .withoutRateLimit()
