@@ -132,8 +132,8 @@ public record CertificateChain(List<X509Certificate> all) {
         return false;
     }
 
-    /// Returns the authority of this bundle whose end is the first to harm one of these certificates. An authority
-    /// that was signed again counts with its later end. If none has signed them, returns the one that lasts longest.
+    /// Returns the authority of this bundle whose expiry is the first to harm one of these certificates. One that
+    /// was signed again counts with its later date. If none has signed them, returns the one that lasts longest.
     public CertificateChain reliedOnBy(List<CertificateChain> signed) {
         var byEnd = Comparator.comparing(CertificateChain::until);
         return signed.stream()

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /// Discord's limits and conventions for sending.
 public final class DiscordDialect implements ChatDialect {
-    /// `RateLimitBuckets` follows the remaining calls that Discord reports for each route. These rates only make it
-    /// rare to hit that limit: about a message a second per channel, and in total far below a bot's 50 calls a second.
+    /// [RateLimitBuckets] follows the remaining calls that Discord reports for each route. These rates only make
+    /// it rare to hit that limit: about a message a second per channel, and far below a bot's 50 calls a second.
     private static final ChatLimits LIMITS = new ChatLimits(
             new Rate(Duration.ofMillis(1_100), 3),
             new Rate(Duration.ofSeconds(1), 5),
