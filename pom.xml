@@ -149,12 +149,12 @@
       </dependency>
       <dependency>
         <groupId>dev.quorate</groupId>
-        <artifactId>backup</artifactId>
+        <artifactId>snapshot</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.quorate</groupId>
-        <artifactId>journal-sql</artifactId>
+        <artifactId>store-sql</artifactId>
         <version>${project.version}</version>
       </dependency>
 

@@ -19,8 +19,8 @@
     <module>contract</module>
     <module>host-ssh</module>
     <module>etcd-grpc</module>
-    <module>journal-sql</module>
-    <module>backup</module>
+    <module>store-sql</module>
+    <module>snapshot</module>
     <module>chat-discord</module>
     <module>chat-slack</module>
     <module>chat-console</module>

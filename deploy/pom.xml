@@ -52,11 +52,11 @@
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>backup</artifactId>
+      <artifactId>snapshot</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>journal-sql</artifactId>
+      <artifactId>store-sql</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -15,7 +15,7 @@ fetch_for_modules() {
   QUORATE_TINYPROXY=$(find_tinyproxy) || stop 2 "the tests of the chats need tinyproxy: install it and call me again."
   export QUORATE_ETCD QUORATE_ETCDCTL QUORATE_TINYPROXY
   command -v openssl >/dev/null || install_missing openssl || stop 2 "the tests of the chats need openssl: install it and call me again."
-  deploy/tools/backup-tool age >/dev/null || stop 2 "the tests of adapters/backup need age, see above."
+  deploy/tools/backup-tool age >/dev/null || stop 2 "the tests of adapters/snapshot need age, see above."
 }
 
 fetch_browser() { need_program "${QUORATE_CHROMIUM:-chromium}" chromium; }

@@ -48,7 +48,11 @@ final class DoorsTest {
             "rehearsal",
             "observe",
             "watch",
-            "backup",
+            "snapshot",
+            "recording",
+            "runner",
+            "planning",
+            "intake",
             "engine");
 
     private static final String CORE = "dev.quorate.core.";
@@ -124,7 +128,9 @@ final class DoorsTest {
     @Test
     void an_adapter_sees_the_core_and_neither_runbooks_nor_deploy_nor_another_adapter() {
         assertThat(Tree.adapters()).isNotEmpty();
-        for (Path adapter : Tree.adapters().stream().filter(Tree.modulesWithMainCode()::contains).toList()) {
+        for (Path adapter : Tree.adapters().stream()
+                .filter(Tree.modulesWithMainCode()::contains)
+                .toList()) {
             JavaClasses own = CompiledClasses.classesOf(adapter);
             classes()
                     .should()

@@ -157,7 +157,8 @@ public record CertificateChain(List<X509Certificate> all) {
     }
 
     public boolean isFor(String host) {
-        return readAltNames(parseIpAddress(host).isPresent() ? IP_ADDRESS : DNS_NAME).anyMatch(name -> matchesHost(name, host));
+        return readAltNames(parseIpAddress(host).isPresent() ? IP_ADDRESS : DNS_NAME)
+                .anyMatch(name -> matchesHost(name, host));
     }
 
     /// Whether a name in a certificate matches the host. Addresses are compared by value, and match no wildcard.

@@ -7,6 +7,8 @@ import dev.quorate.core.cluster.Past;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.layout.WebPageAddress;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planner;
@@ -167,7 +169,8 @@ final class PageStage implements WatchStatus, AutoCloseable {
     /// Puts the cluster on the board as it is now.
     ClusterStatus look(String name) {
         try {
-            var seen = new Observer(clock).observe(watched(name), new Purpose.Answer(List.of(), same -> same), Set.of(Detail.CAUSES));
+            var seen = new Observer(clock)
+                    .observe(watched(name), new Purpose.Answer(List.of(), same -> same), Set.of(Detail.CAUSES));
             var findings = Findings.detect(seen);
             return show(new ClusterStatus(
                     watched(name).inventory(),

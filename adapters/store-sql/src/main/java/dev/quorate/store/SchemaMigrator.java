@@ -38,7 +38,7 @@ final class SchemaMigrator {
                 .dataSource(source)
                 .loggers("slf4j")
                 .table(HISTORY)
-                .locations("classpath:dev/quorate/journal/portable", "classpath:dev/quorate/journal/" + dialect)
+                .locations("classpath:dev/quorate/store/portable", "classpath:dev/quorate/store/" + dialect)
                 .failOnMissingLocations(true)
                 .validateMigrationNaming(true)
                 .load();
