@@ -142,18 +142,18 @@ public abstract class OutboxContract {
     void an_event_and_its_outbox_entries_are_written_together_in_order_with_the_others() {
         var store = store();
         store.outbox().put(START, List.of(said("before")));
-        store.journal().append(RUN, 0, START, samples.proposed(), _ -> List.of(said("the card"), said("its line")));
+        store.auditRecord().append(RUN, 0, START, samples.proposed(), _ -> List.of(said("the card"), said("its line")));
         store.outbox().put(START, List.of(said("after")));
         var later = reopened(store);
-        assertThat(later.journal().entries(RUN)).hasSize(1);
+        assertThat(later.auditRecord().entries(RUN)).hasSize(1);
         assertThat(texts(later.outbox(), 0, 10)).containsExactly("before", "the card", "its line", "after");
     }
 
     @Test
     void the_outbox_entries_of_an_event_that_is_refused_are_not_written() {
         var store = store();
-        store.journal().append(RUN, 0, START, samples.proposed());
-        assertThatThrownBy(() -> store.journal()
+        store.auditRecord().append(RUN, 0, START, samples.proposed());
+        assertThatThrownBy(() -> store.auditRecord()
                         .append(RUN, 0, START, samples.proposed(), _ -> List.of(said("that it was proposed twice"))))
                 .isInstanceOf(StoreException.class);
         assertThat(store.outbox().pending("slack", 0, 10)).isEmpty();

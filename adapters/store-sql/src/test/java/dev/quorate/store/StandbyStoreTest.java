@@ -142,10 +142,10 @@ final class StandbyStoreTest {
     @Test
     void it_reads_the_record_and_writes_nothing_of_it() {
         var store = bob.store();
-        assertThat(store.journal().entries(RUN)).hasSize(1);
+        assertThat(store.auditRecord().entries(RUN)).hasSize(1);
         store.inbox().add(delivery("Ev1"), Instant.EPOCH);
         assertThat(Stream.<Runnable>of(
-                        () -> store.journal().append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("bob")),
+                        () -> store.auditRecord().append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("bob")),
                         () -> store.inbox().claim(delivery("Ev1")),
                         () -> store.inbox().markDone(delivery("Ev1")),
                         () -> store.inbox().unfinished(Instant.EPOCH),

@@ -57,7 +57,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
         context = new DeliveryContext<>(
                 api,
                 store.outbox(),
-                store.journal(),
+                store.auditRecord(),
                 store.spool(),
                 rendering,
                 approvers,

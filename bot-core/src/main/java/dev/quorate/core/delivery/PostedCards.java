@@ -21,7 +21,7 @@ public record PostedCards(
     public Optional<Card> findCard(String digest) {
         return MessageIndex.of(store.outbox(), dialect.chat())
                 .findRun(digest)
-                .map(store.journal()::entries)
+                .map(store.auditRecord()::entries)
                 .filter(entries -> !entries.isEmpty())
                 .map(RunProgress::of)
                 .map(run -> Card.of(run, via.apply(run)));

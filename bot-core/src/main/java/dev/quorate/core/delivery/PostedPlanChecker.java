@@ -157,7 +157,7 @@ public final class PostedPlanChecker {
 
     /// Queues the card again. The sender then finds that it cannot be edited, and posts a new one.
     private Optional<String> requestRepost(RunId run, LastCheck known) {
-        var progress = RunProgress.of(store.journal().entries(run));
+        var progress = RunProgress.of(store.auditRecord().entries(run));
         progress.placeIn(dialect.chat()).ifPresent(place -> {
             var card = new Notice.CardShown(Card.of(progress, via.apply(progress)));
             store.outbox().markDelivered(dialect.chat(), List.of(), new PlanVisibility.Missing().toMetadata(run));

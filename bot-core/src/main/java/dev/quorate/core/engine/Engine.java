@@ -126,7 +126,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         notifier = new Notifier(store.outbox(), clock);
         endpointChooser = EndpointChooser.forClusters(parts.clusters());
         recorder = new RunRecorder(
-                store.journal(), notifier, endpointChooser, new CheckpointSender(parts.witness(), notifier), clock);
+                store.auditRecord(), notifier, endpointChooser, new CheckpointSender(parts.witness(), notifier), clock);
         throttle = new MessageThrottle(parts.rateLimit(), people, clock);
         deliveries = new DeliveryTracker(store.inbox(), notifier, clock);
         var approvers = new ApproverVerifier(people, notifier);

@@ -152,7 +152,7 @@ public record PlanRequestHandler(
                 return new RequestPlanner.Attempt(busy.get(), seen);
             }
         }
-        var withPast = new RevisionTracker(store.sightings(), recorder.lineages())
+        var withPast = new RevisionTracker(store.revisions(), recorder.lineages())
                 .addPastAndSave(seen.with(snapshots.get().scheduleState(queue.name())), queue.inventory());
         return planner.plan(planRequest, asker, seen, withPast);
     }

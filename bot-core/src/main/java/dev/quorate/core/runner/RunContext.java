@@ -18,6 +18,6 @@ public record RunContext(
         Clock clock,
         BooleanSupplier goingDown) {
     public RevisionTracker revisionTracker() {
-        return new RevisionTracker(store.sightings(), recorder.lineages());
+        return new RevisionTracker(store.revisions(), recorder.lineages());
     }
 }

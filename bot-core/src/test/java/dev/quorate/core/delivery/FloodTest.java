@@ -140,7 +140,8 @@ final class FloodTest {
 
     private static VirtualDispatcher post(MemorySpool spool) {
         var memory = new MemoryAuditRecord().toStore();
-        return new VirtualDispatcher(new Store(memory.journal(), memory.outbox(), memory.inbox(), Disk.ENDLESS, spool));
+        return new VirtualDispatcher(
+                new Store(memory.auditRecord(), memory.outbox(), memory.inbox(), Disk.ENDLESS, spool));
     }
 
     private void begun() {

@@ -27,7 +27,7 @@ final class PostedPlanCheckerTest {
 
     @BeforeEach
     void ask() {
-        store.journal().append(story.run(), 0, Samples.AT, new RunEvent.Proposed(Samples.request(), story.place()));
+        store.auditRecord().append(story.run(), 0, Samples.AT, new RunEvent.Proposed(Samples.request(), story.place()));
     }
 
     @Test

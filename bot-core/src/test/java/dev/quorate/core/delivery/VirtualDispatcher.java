@@ -56,7 +56,7 @@ public final class VirtualDispatcher {
     public VirtualDispatcher(Store store) {
         outbox = new RecordingOutbox(store.outbox());
         spool = store.spool();
-        auditRecord = store.journal();
+        auditRecord = store.auditRecord();
         dispatcher = restarted();
     }
 

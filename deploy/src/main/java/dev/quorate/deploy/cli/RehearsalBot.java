@@ -79,7 +79,8 @@ final class RehearsalBot implements AutoCloseable {
         var address = listener.map(open -> new WebPageAddress("http://127.0.0.1:" + open.port()));
         site = address.map(at -> new WebSite(
                 new WebSite.Settings(at, people, List.of(inventory), Optional.empty()),
-                new WebSite.Sources(engine.watch(), store.journal(), new PageRunTexts(store), new Redactor(), clock),
+                new WebSite.Sources(
+                        engine.watch(), store.auditRecord(), new PageRunTexts(store), new Redactor(), clock),
                 new PageSessions(clock)));
         console = new ConsoleChat(
                 new ConsoleChat.Settings(

@@ -25,6 +25,6 @@ public record PageRunTexts(Store store) implements RunFormatter {
     }
 
     private RunExport export(List<RunEntry> run, UnaryOperator<String> redactor) {
-        return new RunExport(run, List.of(), redactor).withIncidents(store.incidents(), store.journal());
+        return new RunExport(run, List.of(), redactor).withIncidents(store.incidents(), store.auditRecord());
     }
 }

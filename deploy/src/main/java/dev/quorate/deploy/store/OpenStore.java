@@ -38,7 +38,7 @@ public record OpenStore(SqlAuditRecord journal, Path folder, Optional<LeaderLeas
         var kept = journal.store();
         var disk = lease.isEmpty() ? kept.disk() : new StoreDisk(folder);
         return new dev.quorate.core.port.store.Store(
-                kept.journal(),
+                kept.auditRecord(),
                 kept.outbox(),
                 kept.inbox(),
                 disk,

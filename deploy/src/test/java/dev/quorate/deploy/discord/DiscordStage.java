@@ -119,7 +119,7 @@ final class DiscordStage implements AutoCloseable {
     }
 
     Optional<RunId> run() {
-        return store.journal().runs().stream().findFirst();
+        return store.auditRecord().runs().stream().findFirst();
     }
 
     String digest() {
@@ -127,11 +127,11 @@ final class DiscordStage implements AutoCloseable {
     }
 
     RunProgress progress() {
-        return RunProgress.of(store.journal().entries(run().orElseThrow()));
+        return RunProgress.of(store.auditRecord().entries(run().orElseThrow()));
     }
 
     List<RunEvent> events() {
-        return store.journal().entries(run().orElseThrow()).stream()
+        return store.auditRecord().entries(run().orElseThrow()).stream()
                 .map(entry -> entry.event())
                 .toList();
     }

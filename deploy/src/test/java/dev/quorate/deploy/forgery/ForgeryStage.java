@@ -51,7 +51,7 @@ public final class ForgeryStage implements AutoCloseable {
     public ForgeryStage(MemoryPeople memoryPeople, Map<String, List<String>> rooms) {
         var memory = new MemoryAuditRecord().toStore();
         outbox = new KeptOutbox(memory.outbox());
-        store = new Store(memory.journal(), outbox, memory.inbox());
+        store = new Store(memory.auditRecord(), outbox, memory.inbox());
         rooms.keySet().forEach(name -> clusters.put(name, new HeldCluster(cluster(name, clock))));
         var watched = clusters.entrySet().stream()
                 .map(entry -> watched(entry.getValue(), rooms.getOrDefault(entry.getKey(), List.of())))
@@ -148,7 +148,7 @@ public final class ForgeryStage implements AutoCloseable {
     }
 
     public List<RunEvent> events(OpenPlan plan) {
-        return store.journal().entries(plan.run()).stream()
+        return store.auditRecord().entries(plan.run()).stream()
                 .map(entry -> entry.event())
                 .toList();
     }
@@ -165,7 +165,7 @@ public final class ForgeryStage implements AutoCloseable {
     }
 
     public List<RunId> runs() {
-        return store.journal().runs();
+        return store.auditRecord().runs();
     }
 
     /// Returns the messages that were posted without an event, in order.
@@ -174,7 +174,7 @@ public final class ForgeryStage implements AutoCloseable {
     }
 
     private RunProgress progress(RunId run) {
-        return RunProgress.of(store.journal().entries(run));
+        return RunProgress.of(store.auditRecord().entries(run));
     }
 
     @Override

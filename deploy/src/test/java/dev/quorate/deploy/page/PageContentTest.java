@@ -189,7 +189,7 @@ final class PageContentTest {
                 event -> event instanceof RunEvent.Heard(var mark, var host, _)
                         ? new RunEvent.Heard(mark, host, logged)
                         : event);
-        assertThat(stage.store.journal().entries(run).toString())
+        assertThat(stage.store.auditRecord().entries(run).toString())
                 .contains("hush", PageStage.SECRET, "ETCD_INITIAL_CLUSTER=");
 
         for (var path : List.of(

@@ -130,7 +130,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
         redaction.addSecrets(List.of(SECRET));
         var site = new WebSite(
                 new WebSite.Settings(new WebPageAddress(url), people, List.copyOf(inventories.values()), proxy),
-                new WebSite.Sources(this, store.journal(), new PageRunTexts(store), redaction, clock),
+                new WebSite.Sources(this, store.auditRecord(), new PageRunTexts(store), redaction, clock),
                 sessions);
         signInLinks = site.entrance();
         routes = site.routes();
@@ -206,11 +206,11 @@ final class PageStage implements WatchStatus, AutoCloseable {
 
     /// Alice asks, and her plan waits.
     RunId ask(String cluster, String words, String reason) {
-        var before = store.journal().runs().size();
+        var before = store.auditRecord().runs().size();
         clock.advance(Duration.ofSeconds(1));
         say("alice", cluster, words + " on " + cluster + " because " + reason);
-        await(() -> store.journal().runs().size() > before);
-        return store.journal().runs().getFirst();
+        await(() -> store.auditRecord().runs().size() > before);
+        return store.auditRecord().runs().getFirst();
     }
 
     /// `order` has `%s` for the plan.
@@ -235,15 +235,15 @@ final class PageStage implements WatchStatus, AutoCloseable {
     }
 
     RunProgress progress(RunId run) {
-        return RunProgress.of(store.journal().entries(run));
+        return RunProgress.of(store.auditRecord().entries(run));
     }
 
     /// Records the events of this run once more, under another id.
     void copy(RunId run, RunId as, UnaryOperator<RunEvent> change) {
-        store.journal()
+        store.auditRecord()
                 .entries(run)
                 .forEach(entry ->
-                        store.journal().append(as, entry.sequence() - 1, entry.at(), change.apply(entry.event())));
+                        store.auditRecord().append(as, entry.sequence() - 1, entry.at(), change.apply(entry.event())));
     }
 
     private void say(String person, String cluster, String text) {

@@ -153,8 +153,8 @@ final class ReleasedThreadsTest {
     }
 
     private static RunProgress run(Store store, String cluster) {
-        return RunProgress.of(store.journal()
-                .entries(store.journal().runs(new ClusterName(cluster)).getFirst()));
+        return RunProgress.of(store.auditRecord()
+                .entries(store.auditRecord().runs(new ClusterName(cluster)).getFirst()));
     }
 
     private static String id(Map<String, String> person, String chat) {

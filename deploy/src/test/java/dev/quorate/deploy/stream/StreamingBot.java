@@ -73,7 +73,8 @@ final class StreamingBot {
                 var hosts = new SshHosts(ssh, new HeldClock())) {
             var kept = record.store();
             var disk = new StoreDisk(own);
-            var store = new Store(kept.journal(), kept.outbox(), kept.inbox(), disk, SpoolFolder.inFolder(own, disk));
+            var store =
+                    new Store(kept.auditRecord(), kept.outbox(), kept.inbox(), disk, SpoolFolder.inFolder(own, disk));
             new StreamingBot(store, hosts, arguments[3], Long.parseLong(arguments[4])).live();
         }
         Runtime.getRuntime().exit(0);
@@ -83,7 +84,7 @@ final class StreamingBot {
         slack.start(engine, SlackMenus.NONE);
         engine.recover();
         says("alice", "replace member 10.0.1.2 because its disk died");
-        await(() -> !store.journal().runs().isEmpty());
+        await(() -> !store.auditRecord().runs().isEmpty());
         says("bob", "approve " + run().request().plan().digest().brief());
         await(() -> run().state().isOver());
         System.out.println("state " + run().state());
@@ -105,7 +106,8 @@ final class StreamingBot {
     }
 
     private RunProgress run() {
-        return RunProgress.of(store.journal().entries(store.journal().runs().getFirst()));
+        return RunProgress.of(
+                store.auditRecord().entries(store.auditRecord().runs().getFirst()));
     }
 
     private void await(BooleanSupplier done) throws InterruptedException {

@@ -161,7 +161,7 @@ final class DeliveriesTest {
 
     @Test
     void a_chat_does_not_acknowledge_what_can_not_be_kept() {
-        try (var room = new OutboxBot(store -> new Store(store.journal(), store.outbox(), new FullInbox()))) {
+        try (var room = new OutboxBot(store -> new Store(store.auditRecord(), store.outbox(), new FullInbox()))) {
             assertThatThrownBy(() -> room.hears(room.said("alice", "whoami", Addressing.ADDRESSED)))
                     .isInstanceOf(StoreException.class);
         }

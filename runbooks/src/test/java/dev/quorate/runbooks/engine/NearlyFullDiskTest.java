@@ -26,7 +26,7 @@ final class NearlyFullDiskTest {
     private final AtomicReference<Disk.Space> now = new AtomicReference<>(AMPLE);
 
     private OutboxBot room() {
-        return new OutboxBot(store -> new Store(store.journal(), store.outbox(), store.inbox(), now::get));
+        return new OutboxBot(store -> new Store(store.auditRecord(), store.outbox(), store.inbox(), now::get));
     }
 
     @Test
@@ -123,7 +123,7 @@ final class NearlyFullDiskTest {
 
     @Test
     void a_disk_that_does_not_say_starts_nothing_either() throws Exception {
-        try (var room = new OutboxBot(store -> new Store(store.journal(), store.outbox(), store.inbox(), () -> {
+        try (var room = new OutboxBot(store -> new Store(store.auditRecord(), store.outbox(), store.inbox(), () -> {
             throw new StoreException("The free space in /state cannot be told; look with df");
         }))) {
             assertThat(room.reply("alice", "replace member 10.0.1.2 because it is dead")

@@ -124,7 +124,7 @@ final class SharedChatTest {
                                     + " its disk died`.");
         });
         assertThat(store.inbox().unfinished(clock.now())).isEmpty();
-        assertThat(store.journal().runs()).isEmpty();
+        assertThat(store.auditRecord().runs()).isEmpty();
     }
 
     @Test

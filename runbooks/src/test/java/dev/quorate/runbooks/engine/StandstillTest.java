@@ -16,7 +16,7 @@ final class StandstillTest {
     /// The events for which the disk is full.
     private final AtomicReference<Predicate<RunEvent>> refused = new AtomicReference<>(_ -> false);
     private final OutboxBot room = new OutboxBot(store -> new Store(
-            new FailingAppends(store.journal(), event -> refused.get().test(event), _ -> false),
+            new FailingAppends(store.auditRecord(), event -> refused.get().test(event), _ -> false),
             store.outbox(),
             store.inbox()));
 

@@ -19,7 +19,7 @@ final class UnansweredWriteTest {
         var failed = new AtomicBoolean();
         try (var room = new OutboxBot(store -> new Store(
                 new FailingAppends(
-                        store.journal(),
+                        store.auditRecord(),
                         _ -> false,
                         event -> event instanceof RunEvent.Permitted && !failed.getAndSet(true)),
                 store.outbox(),

@@ -25,7 +25,7 @@ record FaultyStore(World world, SimulatedProcess process) implements AuditRecord
     public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
         return written(() -> {
             var told = new ArrayList<Outgoing>();
-            var entry = world.memory.journal().append(run, after, at, event, end -> {
+            var entry = world.memory.auditRecord().append(run, after, at, event, end -> {
                 told.addAll(outboxEntries.createFor(end));
                 return told;
             });
@@ -61,22 +61,22 @@ record FaultyStore(World world, SimulatedProcess process) implements AuditRecord
 
     @Override
     public List<RunEntry> entries(RunId run) {
-        return world.memory.journal().entries(run);
+        return world.memory.auditRecord().entries(run);
     }
 
     @Override
     public List<RunId> runs() {
-        return world.memory.journal().runs();
+        return world.memory.auditRecord().runs();
     }
 
     @Override
     public List<RunId> runs(ClusterName cluster) {
-        return world.memory.journal().runs(cluster);
+        return world.memory.auditRecord().runs(cluster);
     }
 
     @Override
     public List<RunId> openRuns() {
-        return world.memory.journal().openRuns();
+        return world.memory.auditRecord().openRuns();
     }
 
     @Override

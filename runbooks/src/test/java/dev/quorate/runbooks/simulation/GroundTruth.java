@@ -61,7 +61,7 @@ final class GroundTruth {
     }
 
     private boolean isUnderWay(RunProgress run) {
-        return world.memory.journal().entries(run.run()).stream()
+        return world.memory.auditRecord().entries(run.run()).stream()
                         .filter(entry -> entry.event() instanceof RunEvent.Intended)
                         .count()
                 > 1;

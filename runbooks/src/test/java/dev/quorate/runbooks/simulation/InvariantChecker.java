@@ -120,7 +120,7 @@ final class InvariantChecker {
             throw new InvariantViolation(what + " while " + holders.size() + " runs hold the cluster");
         }
         var run = holders.getFirst();
-        var last = world.memory.journal().entries(run.run()).reversed().stream()
+        var last = world.memory.auditRecord().entries(run.run()).reversed().stream()
                 .filter(entry ->
                         !(entry.event() instanceof RunEvent.StopAsked || entry.event() instanceof RunEvent.VoteRefused))
                 .findFirst()
@@ -168,7 +168,7 @@ final class InvariantChecker {
     /// Returns the sequence number of the intention that has no recorded outcome yet.
     private Optional<Long> intention(RunProgress run) {
         return run.phase() == RunProgress.StepPhase.INTENDED
-                ? world.memory.journal().entries(run.run()).reversed().stream()
+                ? world.memory.auditRecord().entries(run.run()).reversed().stream()
                         .filter(entry ->
                                 entry.event() instanceof RunEvent.Intended(var mark) && mark.equals(run.mark()))
                         .map(RunEntry::sequence)
@@ -177,7 +177,7 @@ final class InvariantChecker {
     }
 
     private void approved(RunProgress run, String what) {
-        if (world.memory.journal().entries(run.run()).stream()
+        if (world.memory.auditRecord().entries(run.run()).stream()
                         .filter(entry -> entry.event() instanceof RunEvent.Permitted)
                         .count()
                 != 1) {
@@ -223,7 +223,7 @@ final class InvariantChecker {
 
     /// Checks that each event follows the previous one, and that what it says about an action is true.
     void recorded(RunEntry entry) {
-        var entries = world.memory.journal().entries(entry.run());
+        var entries = world.memory.auditRecord().entries(entry.run());
         if (entries.size() != entry.sequence()) {
             throw new InvariantViolation("event " + entry.sequence() + " stands at " + entries.size());
         }

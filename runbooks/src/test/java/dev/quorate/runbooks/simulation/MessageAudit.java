@@ -98,7 +98,7 @@ final class MessageAudit {
 
     /// No more votes of an account are on record, counted or refused, than it has cast.
     private void refused(RunProgress run, String account) {
-        var onRecord = world.memory.journal().entries(run.run()).stream()
+        var onRecord = world.memory.auditRecord().entries(run.run()).stream()
                 .map(RunEntry::event)
                 .filter(event -> switch (event) {
                     case RunEvent.Voted(var vote) -> vote.account().equals(account);
@@ -122,7 +122,7 @@ final class MessageAudit {
         }
         inThread.add(person + " " + word);
         var onRecord = world.runs().stream()
-                .flatMap(one -> world.memory.journal().entries(one.run()).stream())
+                .flatMap(one -> world.memory.auditRecord().entries(one.run()).stream())
                 .filter(entry -> switch (entry.event()) {
                     case RunEvent.StopAsked(var who, _) -> word.equals("stop") && who.equals(person);
                     case RunEvent.Resumed(var who, _) -> word.equals("resume") && who.equals(person);

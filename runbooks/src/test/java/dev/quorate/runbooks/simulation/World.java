@@ -145,7 +145,7 @@ final class World {
                         .build());
         truth.begins();
         if (draw.isCrowded()) {
-            restartAudit.begins(memory.journal().openRuns());
+            restartAudit.begins(memory.auditRecord().openRuns());
             time.in(RestartAudit.AT_MOST, () -> {
                 if (made.lives()) {
                     keeps(restartAudit::hasSpoken);

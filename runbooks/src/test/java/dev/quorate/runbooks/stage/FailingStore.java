@@ -103,27 +103,27 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
 
     @Override
     public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {
-        return write(true, () -> store.journal().append(run, after, at, event, outboxEntries));
+        return write(true, () -> store.auditRecord().append(run, after, at, event, outboxEntries));
     }
 
     @Override
     public List<RunEntry> entries(RunId run) {
-        return store.journal().entries(run);
+        return store.auditRecord().entries(run);
     }
 
     @Override
     public List<RunId> runs() {
-        return store.journal().runs();
+        return store.auditRecord().runs();
     }
 
     @Override
     public List<RunId> runs(ClusterName cluster) {
-        return store.journal().runs(cluster);
+        return store.auditRecord().runs(cluster);
     }
 
     @Override
     public List<RunId> openRuns() {
-        return store.journal().openRuns();
+        return store.auditRecord().openRuns();
     }
 
     @Override

@@ -82,7 +82,7 @@ final class WatchingBot implements AutoCloseable {
                         disk,
                         Disk.ENDLESS,
                         HostOutputSpool.NONE,
-                        journal.toStore().sightings(),
+                        journal.toStore().revisions(),
                         disk))
                 .rule(TestBot.approvals(1))
                 .people(people)

@@ -160,7 +160,7 @@ final class SlackChatTest {
         var outgoing = EventNotices.of(event, progress, VIA, AuditCheckpoint.EMPTY).stream()
                 .map(notice -> new Outgoing(progress.place(), notice))
                 .toList();
-        store.journal().append(RUN, entries.size() - 1L, now, event, _ -> outgoing);
+        store.auditRecord().append(RUN, entries.size() - 1L, now, event, _ -> outgoing);
         chat.wakeSender();
     }
 

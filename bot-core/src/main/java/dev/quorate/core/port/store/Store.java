@@ -5,12 +5,12 @@ import dev.quorate.core.port.Disk;
 /// output, and how far each cluster's data went.
 
 public record Store(
-        AuditRecord journal,
+        AuditRecord auditRecord,
         Outbox outbox,
         Inbox inbox,
         Disk disk,
         HostOutputSpool spool,
-        RevisionStore sightings,
+        RevisionStore revisions,
         IncidentRecord incidents) {
 
     public Store(AuditRecord auditRecord, Outbox outbox, Inbox inbox, Disk disk, HostOutputSpool spool) {
@@ -27,6 +27,6 @@ public record Store(
     }
 
     public Store with(IncidentRecord recorded) {
-        return new Store(journal, outbox, inbox, disk, spool, sightings, recorded);
+        return new Store(auditRecord, outbox, inbox, disk, spool, revisions, recorded);
     }
 }

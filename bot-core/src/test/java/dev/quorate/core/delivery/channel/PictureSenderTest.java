@@ -98,7 +98,7 @@ final class PictureSenderTest {
 
     private static int readsWhenPutOff(int times) {
         var memory = new MemoryAuditRecord().toStore();
-        var journal = new CountingJournal(memory.journal());
+        var journal = new CountingJournal(memory.auditRecord());
         var post = new VirtualDispatcher(new Store(journal, memory.outbox(), memory.inbox()));
         var story = Story.of(post, 1);
         record(journal, story);
