@@ -17,11 +17,11 @@ public final class RecheckText {
         var plan = run.plan();
         var strange = StateDrift.findBlocking(run, seen.fingerprint());
         var age = Duration.between(plan.observedAt(), now);
-        var evidence =
-                "I checked at " + Utc.clock(seen.at()) + ". The plan is " + Amounts.duration(age.withNanos(0)) + " old"
-                        + (run.state() == RunState.WAITING
-                                ? " and expires at " + Utc.clock(run.request().expires()) + "."
-                                : ".");
+        var evidence = "I checked at " + Utc.clock(seen.at()) + ". The plan is "
+                + Amounts.duration(Duration.ofSeconds(age.toSeconds())) + " old"
+                + (run.state() == RunState.WAITING
+                        ? " and expires at " + Utc.clock(run.request().expires()) + "."
+                        : ".");
         return strange.isEmpty()
                 ? "Plan " + plan.digest() + " still matches the cluster. " + evidence
                 : "Plan " + plan.digest() + " no longer matches the cluster: "
