@@ -3,10 +3,10 @@
 
 # The chat listens on this machine's loopback, and only the proxy knows its name.
 start_company() {
-  local tests=$root/deploy/src/test/java/dev/quorate/deploy libraries="$root/deploy/target/lib/*"
+  local sources=$root/deploy/src/test/java:$root/adapters/contract/src/test/java:$root/bot-core/src/test/java libraries="$root/deploy/target/lib/*"
   mkdir -p "$work/company"
-  "$jdk/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -d "$work/company" -cp "$libraries" "$tests"/company/{CompanyChat,TlsFront}.java \
-    "$tests/mattermost/FakeMattermost.java" "$root/adapters/contract/src/test/java/dev/quorate/contract/FlushingServer.java"
+  "$jdk/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -d "$work/company" -cp "$libraries" -sourcepath "$sources" \
+    "$root/deploy/src/test/java/dev/quorate/deploy/company/CompanyChat.java"
   coproc CHAT { exec "$jdk/bin/java" -XX:TieredStopAtLevel=1 -Xmx64m -cp "$work/company:$libraries" dev.quorate.deploy.company.CompanyChat "$work/company"; }
   servers=("$CHAT_PID")
   # Bash closes a coprocess's own descriptors in subshells.
