@@ -41,15 +41,14 @@ public final class Advisor {
     /// `found` are findings of this observation, in the order in which to act on them.
     public Advice adviseOn(List<Finding> found) {
         var forNotes = new Advisor(planner.withoutReading(), seen);
-        return new Advice(
-                found.stream()
-                        .map(finding -> finding.matters() ? checkCures(finding) : forNotes.checkCures(finding))
-                        .toList(),
-                AdviceOrder.findNext(
-                                found,
-                                finding -> !checkCures(finding).cures().isEmpty(),
-                                finding -> !isRefused(finding.cures().getFirst()))
-                        .map(this::checkCures));
+        var checked = found.stream()
+                .map(finding -> finding.matters() ? checkCures(finding) : forNotes.checkCures(finding))
+                .toList();
+        var next = AdviceOrder.findNext(
+                found,
+                finding -> !checkCures(finding).cures().isEmpty(),
+                finding -> !isRefused(finding.cures().getFirst()));
+        return new Advice(checked, next.map(this::checkCures));
     }
 
     /// Returns the refusal without the commands that would be refused too, and with the next step at its end.
@@ -93,14 +92,11 @@ public final class Advisor {
     /// `followed` are the commands whose refusals have led here. Two refusals may point at each other.
     private List<Cure> keepWorkingCures(List<Cure> cures, Set<BotCommand> followed) {
         var accepted = dropUnwanted(this::isRefused, cures, followed);
-        return accepted.isEmpty()
-                        && !cures.isEmpty()
-                        && cures.getFirst() instanceof Cure.Command first
-                        && !followed.contains(first.request())
-                ? findRefusal(first.request())
-                        .map(refusal -> replaceRefused(first, refusal, followed))
-                        .orElse(accepted)
-                : accepted;
+        if (!accepted.isEmpty() || cures.isEmpty() || !(cures.getFirst() instanceof Cure.Command first)) {
+            return accepted;
+        }
+        var refusal = followed.contains(first.request()) ? Optional.<Refusal>empty() : findRefusal(first.request());
+        return refusal.map(found -> replaceRefused(first, found, followed)).orElse(accepted);
     }
 
     /// Leaves out each unwanted command, and what was to follow it. A command that follows work by hand stays,

@@ -16,15 +16,12 @@ final class AckParser {
         if (ON_IT.matcher(rest.toLine()).matches()) {
             return new ParsedCommand.Ack(Optional.empty(), Optional.empty(), rest.reason());
         }
-        return rest.words().size() > 1
-                ? ParsedCommand.NotUnderstood.of(
-                                "A note goes after `because`.",
-                                "To take the incident, say `ack`, or `ack because ...`.",
-                                List.of("ack"))
-                        .asCommand(false)
-                : new ParsedCommand.Ack(
-                        rest.cluster().map(ClusterName::new),
-                        rest.words().stream().findFirst(),
-                        rest.reason());
+        if (rest.words().size() > 1) {
+            var instead = "To take the incident, say `ack`, or `ack because ...`.";
+            return ParsedCommand.NotUnderstood.of("A note goes after `because`.", instead, List.of("ack"))
+                    .asCommand(false);
+        }
+        var word = rest.words().stream().findFirst();
+        return new ParsedCommand.Ack(rest.cluster().map(ClusterName::new), word, rest.reason());
     }
 }

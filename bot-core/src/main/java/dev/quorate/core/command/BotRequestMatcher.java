@@ -64,14 +64,11 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     /// Whoever asks for a call must learn that nobody was called, even beside a cry for help.
     private Optional<ParsedCommand> matchCall() {
         var nobody = "I have called nobody: I cannot wake or page people on request.";
-        return Optional.of(
-                        reportsFault()
-                                ? replies.diagnoseWithPreface(nobody, sentence.onlyKnownHost())
-                                : replies.advise(
-                                        nobody,
-                                        "Mention them here, or use your pager. `approvers` lists who can approve.",
-                                        "approvers"))
-                .filter(_ -> sentence.matchesTyped(CALL));
+        var instead = "Mention them here, or use your pager. `approvers` lists who can approve.";
+        var reply = reportsFault()
+                ? replies.diagnoseWithPreface(nobody, sentence.onlyKnownHost())
+                : replies.advise(nobody, instead, "approvers");
+        return sentence.matchesTyped(CALL) ? Optional.of(reply) : Optional.empty();
     }
 
     private Optional<ParsedCommand> matchPageOrSummary() {

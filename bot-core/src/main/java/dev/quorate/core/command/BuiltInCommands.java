@@ -23,51 +23,32 @@ final class BuiltInCommands {
                     "recheck PLAN:PLAN",
                     "check whether a plan still matches the cluster",
                     new CommandDefinition.Recheck()),
-            CommandDefinition.of(
-                    "stop PLAN:PLAN?",
-                    "stop the run before its next step",
-                    new CommandDefinition.RunControl(RunAction.STOP)),
-            CommandDefinition.of(
-                    "resume PLAN:PLAN?", "continue a stopped run", new CommandDefinition.RunControl(RunAction.RESUME)),
-            CommandDefinition.of(
-                    "retry PLAN:PLAN?", "try the failed step again", new CommandDefinition.RunControl(RunAction.RETRY)),
-            CommandDefinition.of(
-                    "abort PLAN:PLAN?",
-                    "end a halted run, and undo the steps that can be undone",
-                    new CommandDefinition.RunControl(RunAction.ABORT)),
+            runControl("stop PLAN:PLAN?", "stop the run before its next step", RunAction.STOP),
+            runControl("resume PLAN:PLAN?", "continue a stopped run", RunAction.RESUME),
+            runControl("retry PLAN:PLAN?", "try the failed step again", RunAction.RETRY),
+            runControl("abort PLAN:PLAN?", "end a halted run, and undo the steps that can be undone", RunAction.ABORT),
             CommandDefinition.of("ack", "take the incident", new CommandDefinition.Ack()),
             CommandDefinition.of(
                     "quiet TIME:TIME", "call nobody for a time, as in 2h, or `off`", new CommandDefinition.Quiet()),
-            CommandDefinition.of(
-                    "status RUN:RUN?",
-                    "open plans and runs, or one of them",
-                    new CommandDefinition.BotQuestion(QuestionKind.STATUS)),
-            CommandDefinition.of(
-                    "brief RUN:RUN?",
-                    "what was done, and what comes next",
-                    new CommandDefinition.BotQuestion(QuestionKind.BRIEF)),
-            CommandDefinition.of(
-                    "history", "the last incidents and plans", new CommandDefinition.BotQuestion(QuestionKind.HISTORY)),
-            CommandDefinition.of(
-                    "check upgrade VERSION:VERSION",
-                    "whether an upgrade of etcd will work",
-                    new CommandDefinition.BotQuestion(QuestionKind.UPGRADE)),
-            CommandDefinition.of(
-                    "clusters", "the clusters of this room", new CommandDefinition.BotQuestion(QuestionKind.CLUSTERS)),
-            CommandDefinition.of(
-                    "page",
-                    "a link to the web page, which only you see",
-                    new CommandDefinition.BotQuestion(QuestionKind.PAGE)),
-            CommandDefinition.of(
-                    "approvers", "who can approve plans", new CommandDefinition.BotQuestion(QuestionKind.APPROVERS)),
-            CommandDefinition.of(
-                    "whoami", "your name and groups", new CommandDefinition.BotQuestion(QuestionKind.WHOAMI)),
-            CommandDefinition.of(
-                    "help COMMAND:COMMAND?",
-                    "this list, or one command",
-                    new CommandDefinition.BotQuestion(QuestionKind.HELP)));
+            botQuestion("status RUN:RUN?", "open plans and runs, or one of them", QuestionKind.STATUS),
+            botQuestion("brief RUN:RUN?", "what was done, and what comes next", QuestionKind.BRIEF),
+            botQuestion("history", "the last incidents and plans", QuestionKind.HISTORY),
+            botQuestion("check upgrade VERSION:VERSION", "whether an upgrade of etcd will work", QuestionKind.UPGRADE),
+            botQuestion("clusters", "the clusters of this room", QuestionKind.CLUSTERS),
+            botQuestion("page", "a link to the web page, which only you see", QuestionKind.PAGE),
+            botQuestion("approvers", "who can approve plans", QuestionKind.APPROVERS),
+            botQuestion("whoami", "your name and groups", QuestionKind.WHOAMI),
+            botQuestion("help COMMAND:COMMAND?", "this list, or one command", QuestionKind.HELP));
 
     private BuiltInCommands() {}
+
+    private static CommandDefinition runControl(String phrase, String summary, RunAction action) {
+        return CommandDefinition.of(phrase, summary, new CommandDefinition.RunControl(action));
+    }
+
+    private static CommandDefinition botQuestion(String phrase, String summary, QuestionKind kind) {
+        return CommandDefinition.of(phrase, summary, new CommandDefinition.BotQuestion(kind));
+    }
 
     /// Whether the word, in lower case, is a vote or an order.
     static boolean isDecision(String word) {

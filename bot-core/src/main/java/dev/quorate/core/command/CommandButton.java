@@ -24,14 +24,11 @@ public final class CommandButton {
 
     /// Returns empty if the command decides something, or if a chat could not carry it.
     public static Optional<CommandButton> of(String command) {
-        return command.length() <= LONGEST
-                        && PLAIN.matcher(command).matches()
-                        && CommandWords.of(command)
-                                .lowerCaseText()
-                                .transform(words -> Stream.of(words.split(" ", -1)))
-                                .noneMatch(BuiltInCommands::isDecision)
-                ? Optional.of(new CommandButton(command))
-                : Optional.empty();
+        if (command.length() > LONGEST || !PLAIN.matcher(command).matches()) {
+            return Optional.empty();
+        }
+        var words = Stream.of(CommandWords.of(command).lowerCaseText().split(" ", -1));
+        return words.anyMatch(BuiltInCommands::isDecision) ? Optional.empty() : Optional.of(new CommandButton(command));
     }
 
     /// Returns a button for each of the commands that can have one.

@@ -79,11 +79,8 @@ record EtcdctlCall(List<String> words, Map<String, String> flags) {
 
     /// Returns the host of the first peer URL. etcd 2 takes that as an argument.
     Optional<String> peerHost() {
-        return CommandWords.of(flags.getOrDefault("peer-urls", wordAt(3))
-                        .replaceFirst(",.*", "")
-                        .replaceFirst(":\\d+/?$", ""))
-                .words()
-                .stream()
-                .findFirst();
+        var first = flags.getOrDefault("peer-urls", wordAt(3)).replaceFirst(",.*", "");
+        var withoutPort = first.replaceFirst(":\\d+/?$", "");
+        return CommandWords.of(withoutPort).words().stream().findFirst();
     }
 }

@@ -63,16 +63,15 @@ record EtcdctlTranslator(FreeTextReplies replies) {
     }
 
     private ParsedCommand translateMemberCall(EtcdctlCall line) {
+        var name = line.words().size() > 2 ? line.words().get(2) : "";
         return switch (line.wordAt(1)) {
             case "remove", "rm", "delete" -> offerForMember(Verb.REMOVE_MEMBER, line.wordAt(2));
             case "promote" -> offerForMember(Verb.PROMOTE_MEMBER, line.wordAt(2));
             case "update" -> offerForMember(Verb.FIX_PEER_URL, line.wordAt(2));
             case "add" ->
                 line.peerHost()
-                        .filter(host -> Address.isValid(host)
-                                && Address.isValid(
-                                        line.words().size() > 2 ? line.words().get(2) : ""))
-                        .map(host -> replies.offer(BotCommand.add(line.words().get(2), new Address(host))))
+                        .filter(host -> Address.isValid(host) && Address.isValid(name))
+                        .map(host -> replies.offer(BotCommand.add(name, new Address(host))))
                         .orElseGet(replies::askForNewMember);
             default -> replies.answer("members");
         };

@@ -1,13 +1,13 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.plan.Target;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Understands people who do not know the commands. Their words become a question, or advice with the command to say.
 /// They never become a vote or an order, and only the fixed [#SHORTHANDS] ask for a plan.
@@ -57,7 +57,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .orElse(line);
     }
 
-    /// Returns what an addressed message means. A [InformalDecision] is left as it is, since its answer depends on
+    /// Returns what an addressed message means. An [InformalDecision] is left as it is, since its answer depends on
     /// the runs.
     ///
     /// - `parsed`: what [#parseCommand] made of it
@@ -111,28 +111,24 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         if (begun.meaning() instanceof CommandDefinition.Ack) {
             return findObjection(text, sentence).or(botRequests::matchAck);
         }
-        return begun.isDecision()
-                ? Optional.empty()
-                : botRequests
-                        .matchDryRun()
-                        .filter(_ -> !(begun.meaning() instanceof CommandDefinition.Preview)
-                                || new PlanRequestMatcher(sentence, replies)
-                                        .findMentionedPlan()
-                                        .isPresent())
-                        .or(() -> new PlanRequestMatcher(sentence, replies)
-                                .match()
-                                .filter(_ -> sentence.clauses().size() == 1));
+        if (begun.isDecision()) {
+            return Optional.empty();
+        }
+        var planRequests = new PlanRequestMatcher(sentence, replies);
+        var isPreview = begun.meaning() instanceof CommandDefinition.Preview;
+        return botRequests
+                .matchDryRun()
+                .filter(_ -> !isPreview || planRequests.findMentionedPlan().isPresent())
+                .or(() -> planRequests.match().filter(_ -> sentence.clauses().size() == 1));
     }
 
     /// Admits that the words were not understood.
     private Optional<ParsedCommand> guessIntent(String text, QuestionMatcher questions) {
         var mayMatter = questions.mayBeAboutCluster()
                 || (URGENT.matcher(text).find() && grammar.correctTypos(text).isEmpty());
+        var host = questions.sentence().onlyKnownHost();
         return assumeObjection(questions)
-                .or(() -> Optional.of(questions
-                        .replies()
-                        .diagnoseWithPreface(
-                                Grammar.NOT_UNDERSTOOD, questions.sentence().onlyKnownHost())))
+                .or(() -> Optional.of(questions.replies().diagnoseWithPreface(Grammar.NOT_UNDERSTOOD, host)))
                 .filter(_ -> mayMatter);
     }
 
@@ -181,11 +177,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         return switch (parsed) {
             case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _ -> false;
             case ParsedCommand.ClusterQuestion(_, var cluster, var member) ->
-                isCluster(cluster)
-                        && member.map(Target::word).map(FreeTextParser::lower).stream()
-                                .allMatch(word -> isHost(word)
-                                        || !(Synonyms.contains(word)
-                                                || known.findCluster(word).isPresent()));
+                isCluster(cluster) && member.stream().allMatch(target -> mayBeMember(lower(target.word())));
             case ParsedCommand.BotQuestion(var kind, var cluster, var word) ->
                 isCluster(cluster)
                         && (word.isEmpty()
@@ -215,6 +207,11 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     private boolean isCluster(Optional<ClusterName> named) {
         return named.map(name -> lower(name.value())).stream()
                 .allMatch(word -> known.findCluster(word).isPresent() || !(isHost(word) || Synonyms.contains(word)));
+    }
+
+    private boolean mayBeMember(String word) {
+        return isHost(word)
+                || !(Synonyms.contains(word) || known.findCluster(word).isPresent());
     }
 
     private boolean isHost(String word) {
@@ -274,30 +271,25 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// A command but for a typo, a question mark or a `please`. A question is answered; anything else keeps the
     /// grammar's suggestion.
     private Optional<ParsedCommand> parseCorrected(String text, ParsedCommand parsed) {
-        var plain =
-                CommandWords.of(text.replace('?', ' '))
-                        .toLine()
-                        .transform(line -> List.of(line.split(" ", -1)))
-                        .stream()
-                        .filter(word -> !Synonyms.findTerm(lower(word)).equals(Optional.of(Synonyms.FILLER)))
-                        .collect(Collectors.joining(" "));
-        return grammar.correctTypos(plain)
-                .map(grammar::parse)
-                .filter(this::isMeant)
-                .flatMap(meant -> {
-                    if (meant instanceof ParsedCommand.BotQuestion || meant instanceof ParsedCommand.ClusterQuestion) {
-                        return Optional.of(meant)
-                                .filter(_ -> !isHelp(meant)
-                                        || (!isCryForHelp(text)
-                                                && !isHelp(parsed)
-                                                && plain.length() + 1 >= text.length()));
-                    }
-                    return Optional.of(parsed)
-                            .filter(_ -> grammar.correctTypos(text)
-                                    .map(grammar::parse)
-                                    .filter(this::isMeant)
-                                    .isPresent());
-                });
+        var line = CommandWords.of(text.replace('?', ' ')).toLine();
+        var plain = Stream.of(line.split(" ", -1))
+                .filter(word -> !Synonyms.findTerm(lower(word)).equals(Optional.of(Synonyms.FILLER)))
+                .collect(Collectors.joining(" "));
+        var meant = parseWithoutTypos(plain);
+        if (meant.isEmpty()) {
+            return meant;
+        }
+        if (isHelp(meant.get())) {
+            return meant.filter(_ -> !isCryForHelp(text) && !isHelp(parsed) && plain.length() + 1 >= text.length());
+        }
+        if (meant.get() instanceof ParsedCommand.BotQuestion || meant.get() instanceof ParsedCommand.ClusterQuestion) {
+            return meant;
+        }
+        return parseWithoutTypos(text).map(_ -> parsed);
+    }
+
+    private Optional<ParsedCommand> parseWithoutTypos(String text) {
+        return grammar.correctTypos(text).map(grammar::parse).filter(this::isMeant);
     }
 
     private static String lower(String text) {

@@ -55,13 +55,11 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
 
     /// Offers the whole command, and says what it does.
     ParsedCommand offer(String command) {
-        return grammar.parse(addCluster(command)) instanceof ParsedCommand.PlanRequest
-                ? advise(
-                        "My command for that will "
-                                + grammar.findCommand(command).orElseThrow().summary() + ".",
-                        "Say `" + addCluster(command) + "`.",
-                        command)
-                : replyNoPlan(Optional.empty());
+        if (!(grammar.parse(addCluster(command)) instanceof ParsedCommand.PlanRequest)) {
+            return replyNoPlan(Optional.empty());
+        }
+        var summary = grammar.findCommand(command).orElseThrow().summary();
+        return advise("My command for that will " + summary + ".", "Say `" + addCluster(command) + "`.", command);
     }
 
     /// Asks for the missing member, with a button for each.

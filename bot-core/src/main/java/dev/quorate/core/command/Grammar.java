@@ -43,10 +43,8 @@ public final class Grammar {
         var words = keepCommandsOn(CommandWords.of(line));
         var named = findCommand(words);
         if (line.length() > CommandWords.LONGEST) {
-            return reject(
-                            "Your message is longer than " + CommandWords.LONGEST + " characters.",
-                            "Give a shorter reason.")
-                    .asCommand(named.isPresent());
+            var why = "Your message is longer than " + CommandWords.LONGEST + " characters.";
+            return reject(why, "Give a shorter reason.").asCommand(named.isPresent());
         }
         var sourceless = parseWithoutSource(words);
         if (sourceless.isPresent()) {
@@ -154,13 +152,7 @@ public final class Grammar {
             when !rest.words().isEmpty() && takesNothing(command) -> rejectExtraWords(command);
             case CommandDefinition.BotQuestion(var kind) ->
                 new ParsedCommand.BotQuestion(kind, namedCluster(rest), String.join(" ", rest.words()));
-            case CommandDefinition.RunControl(var runAction) ->
-                rest.words().isEmpty()
-                        ? new ParsedCommand.RunControl(runAction, Optional.empty(), namedCluster(rest))
-                        : parsePlanId(
-                                command,
-                                rest,
-                                plan -> new ParsedCommand.RunControl(runAction, Optional.of(plan), namedCluster(rest)));
+            case CommandDefinition.RunControl(var action) -> parseRunControl(command, action, rest);
             case CommandDefinition.ClusterQuestion(var question) -> parseQuestion(command, question, rest);
             case CommandDefinition.Recheck _ -> parsePlanId(command, rest, ParsedCommand.Recheck::new);
             case CommandDefinition.Preview _ -> parsePreview(rest);
@@ -169,16 +161,23 @@ public final class Grammar {
             case CommandDefinition.Approve _ ->
                 parsePlanId(command, rest, plan -> new ParsedCommand.Approve(plan, rest.reason(), namedCluster(rest)));
             case CommandDefinition.Withdraw _ -> parsePlanId(command, rest, ParsedCommand.Withdraw::new);
-            case CommandDefinition.Deny _ ->
-                parsePlanId(
-                        command,
-                        rest,
-                        plan -> rest.reason()
-                                .<ParsedCommand>map(reason -> new ParsedCommand.Deny(plan, reason))
-                                .orElseGet(() ->
-                                        reject("A denial needs a reason.", "Say `deny " + plan + " because ...`.")));
+            case CommandDefinition.Deny _ -> parsePlanId(command, rest, plan -> toDenial(plan, rest));
             case CommandDefinition.PlanRequest(var runbook) -> parsePlanRequest(command, runbook, rest);
         };
+    }
+
+    private ParsedCommand parseRunControl(
+            CommandDefinition command, ParsedCommand.RunAction action, CommandWords rest) {
+        var cluster = namedCluster(rest);
+        return rest.words().isEmpty()
+                ? new ParsedCommand.RunControl(action, Optional.empty(), cluster)
+                : parsePlanId(command, rest, plan -> new ParsedCommand.RunControl(action, Optional.of(plan), cluster));
+    }
+
+    private static ParsedCommand toDenial(String plan, CommandWords rest) {
+        return rest.reason().isPresent()
+                ? new ParsedCommand.Deny(plan, rest.reason().get())
+                : reject("A denial needs a reason.", "Say `deny " + plan + " because ...`.");
     }
 
     /// Also accepts `diagnose member X`.
@@ -225,9 +224,8 @@ public final class Grammar {
             return reject("Only commands that ask for a plan can be previewed.", ALL_COMMANDS);
         }
         return switch (parseArguments(inner.get(), rest)) {
-            case ParsedCommand.PlanRequest planRequest ->
-                new ParsedCommand.PlanRequest(
-                        planRequest.runbook(), planRequest.cluster(), planRequest.slots(), planRequest.reason(), true);
+            case ParsedCommand.PlanRequest(var runbook, var cluster, var slots, var reason, _) ->
+                new ParsedCommand.PlanRequest(runbook, cluster, slots, reason, true);
             case ParsedCommand other -> other;
         };
     }
@@ -301,14 +299,11 @@ public final class Grammar {
                 .iterator();
         var slots = new HashMap<String, Ask.Argument>();
         for (var part : phrase.parts()) {
-            if ((part instanceof Phrase.Clause clause ? clause.slot() : part)
-                            instanceof Phrase.Slot(var name, var kind, _)
-                    && values.hasNext()) {
-                slots.put(
-                        name,
-                        kind == Phrase.Kind.MEMBERS
-                                ? toMembers(List.of(values.next().split(",", -1)))
-                                : toArgument(kind, values.next()));
+            var slot = part instanceof Phrase.Clause clause ? clause.slot() : part;
+            if (slot instanceof Phrase.Slot(var name, var kind, _) && values.hasNext()) {
+                var value = values.next();
+                var isList = kind == Phrase.Kind.MEMBERS;
+                slots.put(name, isList ? toMembers(List.of(value.split(",", -1))) : toArgument(kind, value));
             }
         }
         return slots;
@@ -377,9 +372,8 @@ public final class Grammar {
             return ParsedCommand.NotUnderstood.of(NOT_UNDERSTOOD, guess, List.of(whole))
                     .asCommand(isOrder);
         }
-        return reject(
-                        NOT_UNDERSTOOD,
-                        words.words().size() <= command.phrase().parts().size() ? didYouMean(command) : ALL_COMMANDS)
+        var couldBeWhole = words.words().size() <= command.phrase().parts().size();
+        return reject(NOT_UNDERSTOOD, couldBeWhole ? didYouMean(command) : ALL_COMMANDS)
                 .asCommand(false);
     }
 

@@ -19,7 +19,7 @@ final class HelpText {
                 .mapToInt(command -> command.phrase().usage().length())
                 .max()
                 .orElse(1);
-        var padded = withHeadings ? Math.min(width, WIDEST) : width;
+        var layout = "%-" + (withHeadings ? Math.min(width, WIDEST) : width) + "s  %s";
         var lines = new ArrayList<String>();
         for (var kind : KINDS) {
             if (withHeadings) {
@@ -27,11 +27,9 @@ final class HelpText {
             }
             shown.stream()
                     .filter(command -> command.helpHeading().equals(kind))
-                    .forEach(command -> lines.add(String.format(
-                            Locale.ROOT,
-                            "%-" + padded + "s  %s",
-                            command.phrase().usage(),
-                            command.summary())));
+                    .map(command ->
+                            String.format(Locale.ROOT, layout, command.phrase().usage(), command.summary()))
+                    .forEach(lines::add);
         }
         if (shown.stream().anyMatch(CommandDefinition::namesMember)) {
             lines.add("X is an IP address, a host name, a member's name or its hex id.");

@@ -12,10 +12,10 @@ import java.util.Set;
 
 /// What a person's words mean.
 public sealed interface ParsedCommand {
-    /// A question: answered at once, changes nothing.
+    /// A question about the bot and its plans: answered at once, changes nothing.
     record BotQuestion(QuestionKind kind, Optional<ClusterName> cluster, String word) implements ParsedCommand {}
 
-    /// `word` of a Question is the command to explain for HELP, the run or plan for STATUS and BRIEF, the
+    /// `word` of a [BotQuestion] is the command to explain for HELP, the run or plan for STATUS and BRIEF, the
     /// version for UPGRADE, empty otherwise.
     enum QuestionKind {
         HELP,

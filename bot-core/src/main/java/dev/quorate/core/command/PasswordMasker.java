@@ -35,7 +35,7 @@ public final class PasswordMasker {
         return IN_URL.matcher(users).replaceAll(HIDDEN + "@");
     }
 
-    /// Whether `hidden` has taken something out of this text.
+    /// Whether [#mask] has taken something out of this text.
     static boolean wasMasked(String hidden) {
         return hidden.contains(HIDDEN);
     }

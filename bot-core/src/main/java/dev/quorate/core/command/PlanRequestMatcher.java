@@ -65,11 +65,10 @@ record PlanRequestMatcher(Sentence sentence, FreeTextReplies replies) {
 
         /// The first host follows the verb, and the second its other word.
         Rule(String terms, Verb verb) {
-            this(
-                    terms,
-                    hosts -> new BotCommand(
-                                    verb, hosts.isEmpty() ? "" : hosts.getFirst(), hosts.size() < 2 ? "" : hosts.get(1))
-                            .typed());
+            this(terms, hosts -> {
+                var first = hosts.isEmpty() ? "" : hosts.getFirst();
+                return new BotCommand(verb, first, hosts.size() < 2 ? "" : hosts.get(1)).typed();
+            });
         }
     }
 
@@ -106,12 +105,10 @@ record PlanRequestMatcher(Sentence sentence, FreeTextReplies replies) {
 
     /// Says that there is no plan, if the words ask for some change.
     Optional<ParsedCommand> matchUnknownChange() {
+        var change =
+                "(?:replace|remove|add|promote|move|transfer|restart|start|restore|take|mount|chown|disarm)(?: .*)?";
         return firstMatch(clause -> Optional.of(replies.replyNoPlan(sentence.onlyKnownHost()))
-                .filter(_ -> !sentence.hasTerm("should")
-                        && matches(
-                                clause,
-                                "(?:replace|remove|add|promote|move|transfer|restart|start|restore|take|mount|chown|disarm)(?:"
-                                    + " .*)?")));
+                .filter(_ -> !sentence.hasTerm("should") && matches(clause, change)));
     }
 
     private Optional<ParsedCommand> firstMatch(Function<String, Optional<ParsedCommand>> rule) {

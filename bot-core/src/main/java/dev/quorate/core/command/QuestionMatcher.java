@@ -36,15 +36,12 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                             FreeTextReplies.memberCommand(Verb.LOGS, host).typed()))
                     .orElseGet(() -> replies.offerMembers(Verb.LOGS)));
         }
+        var clauses = sentence.dropCircumstances().splitClauses();
+        var needsDiagnosis = sentence.hasTerm(FAULT) || clauses.anyMatch(clause -> clause.hasTerm(HOW_IS_IT));
         return matchBotQuestion()
                 .map(replies.grammar()::parse)
                 .or(this::matchAlarms)
-                .or(() -> sentence.hasTerm(FAULT)
-                                || sentence.dropCircumstances()
-                                        .splitClauses()
-                                        .anyMatch(clause -> clause.hasTerm(HOW_IS_IT))
-                        ? Optional.empty()
-                        : matchAskedFact().or(this::matchUpgrade));
+                .or(() -> needsDiagnosis ? Optional.empty() : matchAskedFact().or(this::matchUpgrade));
     }
 
     /// In `we took a backup and now kubectl takes ages`, nobody asks for the backups.

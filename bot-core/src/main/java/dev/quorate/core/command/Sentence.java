@@ -253,7 +253,7 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
         return named.stream().findFirst().filter(_ -> named.size() == 1).map(HostMention::word);
     }
 
-    /// Like `member`, but a word that only looks like a host also counts.
+    /// Like `onlyKnownHost`, but a word that only looks like a host also counts.
     Optional<String> onlyHost() {
         return onlyKnownHost()
                 .or(() -> hosts.stream()

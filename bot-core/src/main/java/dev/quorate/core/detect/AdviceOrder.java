@@ -5,16 +5,27 @@ import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.data.DataLossDetector;
 import dev.quorate.core.detect.data.SplitClusterDetector;
 import dev.quorate.core.detect.host.UnreachableHostDetector;
+import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Subject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The order of advice. Findings are sorted by their [Priority], and [#findNext] picks the one to act on.
 public final class AdviceOrder {
+    private static final List<Code> DATA_AT_STAKE = List.of(
+            DataLossDetector.AHEAD,
+            DataLossDetector.LOST,
+            QuorumLoss.LOST,
+            QuorumLoss.HOSTS_AWAY,
+            QuorumLoss.ALL_MOVED,
+            SplitClusterDetector.SPLIT,
+            UnexplainedFaults.UNCLEAR);
+
     private AdviceOrder() {}
 
     /// From first to last.
@@ -52,15 +63,7 @@ public final class AdviceOrder {
         if (finding.layer() == Layer.BOT) {
             return Priority.BOT_OR_OPEN_RUN;
         }
-        if (List.of(
-                        DataLossDetector.AHEAD,
-                        DataLossDetector.LOST,
-                        QuorumLoss.LOST,
-                        QuorumLoss.HOSTS_AWAY,
-                        QuorumLoss.ALL_MOVED,
-                        SplitClusterDetector.SPLIT,
-                        UnexplainedFaults.UNCLEAR)
-                .contains(finding.code())) {
+        if (DATA_AT_STAKE.contains(finding.code())) {
             return Priority.DATA_AT_STAKE;
         }
         if (finding.code().equals(QuorumLoss.WAITING)) {
@@ -85,23 +88,23 @@ public final class AdviceOrder {
                 .filter(finding -> isBefore(finding, needsRepair ? Priority.SNAPSHOTS : Priority.NOTE))
                 .filter(hasCure)
                 .toList();
+        var deferred = List.of(Layer.UNKNOWN, Layer.LOAD);
         return curable.stream()
                 .filter(finding -> isBefore(finding, Priority.KNOWN_CAUSE)
-                        || (worksNow.test(finding)
-                                && finding.layer() != Layer.UNKNOWN
-                                && finding.layer() != Layer.LOAD))
+                        || (worksNow.test(finding) && !deferred.contains(finding.layer())))
                 .findFirst()
                 .or(() -> curable.stream().findFirst());
     }
 
     /// For somebody who asks about one host: the findings of other hosts wait, unless they put data at stake.
     public static List<Finding> preferHost(Address host, List<Finding> sorted) {
+        Function<Finding, Priority> priority =
+                finding -> isBefore(finding, Priority.SNAPSHOTS) ? Priority.KNOWN_CAUSE : priorityOf(finding);
+        Predicate<Finding> waits = finding -> finding.subject() instanceof Subject.Host
+                && !finding.isOn(host)
+                && !isBefore(finding, Priority.KNOWN_CAUSE);
         return sorted.stream()
-                .sorted(Comparator.comparing((Finding finding) ->
-                                isBefore(finding, Priority.SNAPSHOTS) ? Priority.KNOWN_CAUSE : priorityOf(finding))
-                        .thenComparing(finding -> finding.subject() instanceof Subject.Host
-                                && !finding.isOn(host)
-                                && !isBefore(finding, Priority.KNOWN_CAUSE)))
+                .sorted(Comparator.comparing(priority).thenComparing(waits::test))
                 .toList();
     }
 

@@ -16,6 +16,7 @@ import dev.quorate.core.detect.load.BacklogDetector;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.start.RepairLeftoverDetector;
 import dev.quorate.core.detect.start.RestartRiskDetector;
+import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Subject;
@@ -36,9 +37,8 @@ public final class BlockingFindings {
     public static Optional<Finding> findDefrag(Address host, ClusterState seen) {
         return new BacklogDetector()
                 .in(seen).stream()
-                        .filter(finding -> finding.isOn(host)
-                                && finding.code().equals(BacklogDetector.DEFRAGMENTING)
-                                && !finding.matters())
+                        .filter(finding -> finding.isOn(host) && !finding.matters())
+                        .filter(finding -> finding.code().equals(BacklogDetector.DEFRAGMENTING))
                         .findFirst();
     }
 
@@ -95,20 +95,20 @@ public final class BlockingFindings {
 
     /// A database from which etcd cannot start, not even by force.
     public static Optional<Finding> findDatabaseDamage(Address host, ClusterState seen) {
-        return Detectors.runAll(seen).stream()
-                .filter(finding -> finding.isOn(host)
-                        && List.of(DamagedDataCause.DAMAGED_DATABASE, DamagedDataCause.MISSING_DATABASE)
-                                .contains(finding.code()))
-                .findFirst();
+        return findByCode(host, seen, DamagedDataCause.DAMAGED_DATABASE, DamagedDataCause.MISSING_DATABASE);
     }
 
     /// Whether etcd cannot run on this host beside a peer whose log has another history, or has removed it. No joint
     /// start cures that.
     public static boolean isRejectedByPeer(Address host, ClusterState seen) {
+        return findByCode(host, seen, ForeignDataCause.FORKED, ForeignDataCause.OF_REMOVED)
+                .isPresent();
+    }
+
+    private static Optional<Finding> findByCode(Address host, ClusterState seen, Code... codes) {
         return Detectors.runAll(seen).stream()
-                .anyMatch(finding -> finding.isOn(host)
-                        && List.of(ForeignDataCause.FORKED, ForeignDataCause.OF_REMOVED)
-                                .contains(finding.code()));
+                .filter(finding -> finding.isOn(host) && List.of(codes).contains(finding.code()))
+                .findFirst();
     }
 
     /// A fault of the bot itself, which can make a healthy cluster look lost.

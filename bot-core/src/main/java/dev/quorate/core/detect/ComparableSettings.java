@@ -35,24 +35,22 @@ record ComparableSettings(SortedMap<String, String> values, List<String> ownName
         var flags = Stream.concat(
                 EtcdCommand.flags(unit).stream().filter(flag -> flag.length() > 1),
                 environment.keySet().stream().filter(SettingNames::isVariable).map(SettingNames::toFlag));
-        unit.configFile()
-                .ifPresentOrElse(
-                        file -> values.putAll(file.settings()),
-                        () -> flags.forEach(flag -> unit.setting(SettingNames.toVariable(flag))
-                                // A switch has no value, so the next word was read.
-                                .ifPresent(value ->
-                                        values.put(flag, value.startsWith("--") || value.isEmpty() ? "true" : value))));
+        if (unit.configFile().isPresent()) {
+            values.putAll(unit.configFile().get().settings());
+        } else {
+            // A switch has no value, so the next word was read.
+            flags.forEach(flag -> unit.setting(SettingNames.toVariable(flag))
+                    .ifPresent(value -> values.put(flag, value.startsWith("--") || value.isEmpty() ? "true" : value)));
+        }
         environment.forEach((name, value) -> {
             if (!name.startsWith("ETCD")) {
                 values.put(name, value);
             }
         });
         values.keySet().removeIf(OWN.asMatchPredicate());
+        var ownNames = Stream.of(host.value(), facts.hostName(), unit.memberName());
         return new ComparableSettings(
-                values,
-                Stream.of(host.value(), facts.hostName(), unit.memberName())
-                        .filter(name -> !name.isEmpty())
-                        .toList());
+                values, ownNames.filter(name -> !name.isEmpty()).toList());
     }
 
     /// Returns the value without what is the member's own: its names, its addresses, and its number in a path.
@@ -73,10 +71,9 @@ record ComparableSettings(SortedMap<String, String> values, List<String> ownName
     /// Returns the value, `unset`, or empty if it must not be shown.
     Optional<String> displayValue(String name) {
         var value = values.get(name);
-        return value == null
-                ? Optional.of("unset")
-                : Optional.of(value)
-                        .filter(_ -> PLAIN.matcher(name + "=" + value).matches())
-                        .map(Formats::printable);
+        if (value == null) {
+            return Optional.of("unset");
+        }
+        return PLAIN.matcher(name + "=" + value).matches() ? Optional.of(Formats.printable(value)) : Optional.empty();
     }
 }

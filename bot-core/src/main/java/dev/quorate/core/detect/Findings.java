@@ -65,8 +65,8 @@ public final class Findings {
                 .toList();
     }
 
-    /// Like `in`, with what is wrong with the snapshots. This is for reports: plans and refusals ask `in`, so a late
-    /// snapshot cannot block or change a repair.
+    /// Like `detect`, with what is wrong with the snapshots. This is for reports: plans and refusals ask `detect`, so a
+    /// late snapshot cannot block or change a repair.
     public static List<Finding> detectWithSnapshots(ClusterState seen) {
         var found = detect(seen);
         // After a mass deletion, `save snapshot` would declare that it was meant.
@@ -142,10 +142,9 @@ public final class Findings {
                 .filter(finding -> run.hosts().isEmpty() || !isExplainedBy(run, finding, seen))
                 .toList();
         return causes.stream()
-                .map(finding -> finding.withCures(
-                        finding.code().equals(OpenRunDetector.HALTED)
-                                ? new HaltedRunCures(run, causes, seen).advise()
-                                : keepManualCures(finding.cures())))
+                .map(finding -> finding.code().equals(OpenRunDetector.HALTED)
+                        ? finding.withCures(new HaltedRunCures(run, causes, seen).advise())
+                        : finding.withCures(keepManualCures(finding.cures())))
                 .toList();
     }
 

@@ -75,13 +75,13 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
                 .filter(host -> AbsentHostCures.isAway(host, seen))
                 .filter(host -> run.hosts().contains(host) || causes.stream().anyMatch(cause -> cause.isOn(host)))
                 .toList();
-        return away.isEmpty()
-                        || causes.stream().anyMatch(cause -> cause.layer() == Layer.BOT && !Findings.isOwnRun(cause))
-                ? Optional.empty()
-                : Optional.of(List.of(new Cure.Choice(
-                        AbsentHostCures.askIfReturning(away),
-                        thenContinue(AbsentHostCures.adviseBringBack(away, seen)),
-                        List.of(abortCommand("End the plan.")))));
+        if (away.isEmpty()
+                || causes.stream().anyMatch(cause -> cause.layer() == Layer.BOT && !Findings.isOwnRun(cause))) {
+            return Optional.empty();
+        }
+        var yes = thenContinue(AbsentHostCures.adviseBringBack(away, seen));
+        var no = List.of(abortCommand("End the plan."));
+        return Optional.of(List.of(new Cure.Choice(AbsentHostCures.askIfReturning(away), yes, no)));
     }
 
     private Optional<List<Cure>> adviseManualFix(Finding cause) {
@@ -92,16 +92,15 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
 
     /// The gate would refuse the start of a member that the run has stopped.
     private Optional<List<Cure>> adviseOnSettings() {
-        return run.hosts().stream()
-                .sorted()
-                .filter(host -> seen.unit(host)
-                        .filter(unit -> unit.stopped() && !unit.forcesNewCluster())
-                        .isPresent())
-                .flatMap(host -> StartGate.judgeSettings(StartRequest.toRejoin(host, seen), seen)
-                                instanceof StartVerdict.Unsafe unsafe
-                        ? Stream.of(thenContinue(List.of(new Cure.ByHand(unsafe.why() + " " + unsafe.instead()))))
-                        : Stream.empty())
-                .findFirst();
+        for (var host : run.hosts().stream().sorted().toList()) {
+            var stopped = seen.unit(host).filter(unit -> unit.stopped() && !unit.forcesNewCluster());
+            if (stopped.isPresent()
+                    && StartGate.judgeSettings(StartRequest.toRejoin(host, seen), seen)
+                            instanceof StartVerdict.Unsafe unsafe) {
+                return Optional.of(thenContinue(List.of(new Cure.ByHand(unsafe.why() + " " + unsafe.instead()))));
+            }
+        }
+        return Optional.empty();
     }
 
     private List<Cure> thenContinue(List<Cure> byHand) {

@@ -102,12 +102,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 && found.stream().noneMatch(one -> one.code().equals(PeerSchemeDetector.DIFFERS))) {
             return Optional.of(allMovedFinding(moved, away));
         }
-        return Optional.of(
-                others.size() < majority
-                                && seen.hosts().stream()
-                                        .anyMatch(host -> host.seen().isPresent())
-                        ? hostsAwayFinding(away)
-                        : waitingFinding(away));
+        var reachesAnyHost = seen.hosts().stream().anyMatch(host -> host.seen().isPresent());
+        return Optional.of(others.size() < majority && reachesAnyHost ? hostsAwayFinding(away) : waitingFinding(away));
     }
 
     /// A member that has started without a quorum answers no client. It only waits, if too few others could vote. And
@@ -118,11 +114,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         }
         var voters = seen.voterHosts();
         var waiting = voters.stream()
-                .filter(host ->
-                        seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
-                                && Copy.on(host, seen).isPresent()
-                                && !lacksData(host)
-                                && !hasHostFault(host))
+                .filter(host -> seen.unit(host).map(HostView.UnitFacts::running).orElse(false))
+                .filter(host -> Copy.on(host, seen).isPresent() && !lacksData(host) && !hasHostFault(host))
                 .toList();
         return voters.stream().noneMatch(finding::isOn)
                 || (2 * waiting.size() <= voters.size() && waiting.stream().anyMatch(finding::isOn));
@@ -141,24 +134,22 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private Finding waitingFinding(List<Address> away) {
         var finding = WAITING.inCluster("The cluster has no quorum.").shownBy(describeCopies());
         if (found.stream().anyMatch(Finding::matters)) {
+            if (isStartBarred()) {
+                return addRebuildCures(finding.meaning(EFFECT + " A start of single members could lose writes."), away);
+            }
             var returns = finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
-            return isStartBarred()
-                    ? addRebuildCures(finding.meaning(EFFECT + " A start of single members could lose writes."), away)
-                    : away.isEmpty()
-                                    || seen.hosts().stream()
-                                            .allMatch(host -> host.seen().isEmpty())
-                            ? returns
-                            : addRebuildCures(returns, away);
+            var reachesNoHost =
+                    seen.hosts().stream().allMatch(host -> host.seen().isEmpty());
+            return away.isEmpty() || reachesNoHost ? returns : addRebuildCures(returns, away);
         }
-        return finding.meaning(EFFECT
-                        + " The members run, and I do not know why they elect no leader. The usual causes are"
-                        + " a blocked peer port and a slow disk.")
-                .curedBy(seen.answered().stream()
-                        .limit(1)
-                        .map(view -> new Cure.Command(
-                                "Read what a member says:",
-                                BotCommand.logs(view.endpoint().address())))
-                        .toList());
+        var readLog = seen.answered().stream()
+                .limit(1)
+                .map(view -> view.endpoint().address())
+                .map(host -> new Cure.Command("Read what a member says:", BotCommand.logs(host)));
+        return finding.meaning(
+                        EFFECT + " The members run, and I do not know why they elect no leader. The usual causes are"
+                                + " a blocked peer port and a slow disk.")
+                .curedBy(readLog.toList());
     }
 
     /// Whether the gate keeps a member down whose data is needed, and no member can be started instead.
@@ -172,18 +163,15 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
 
     private Finding hostsAwayFinding(List<Address> away) {
         var isSilent = away.stream().allMatch(host -> AbsentHostCures.isAway(host, seen));
-        var finding = isSilent
-                ? HOSTS_AWAY
-                        .inCluster("There is no quorum, because I reach neither etcd nor SSH on "
-                                + Formats.joinWithAnd(away) + ".")
-                        .meaning(EFFECT
-                                + " Either the hosts are down, or the network is split and they still serve clients."
-                                + " Their console tells which.")
-                : HOSTS_AWAY
-                        .inCluster("There is no quorum without " + Formats.joinWithAnd(away)
-                                + ", where etcd does not run.")
-                        .meaning(EFFECT);
-        return addRebuildCures(finding.shownBy(describeCopies()), away);
+        var hosts = Formats.joinWithAnd(away);
+        var summary = isSilent
+                ? "There is no quorum, because I reach neither etcd nor SSH on " + hosts + "."
+                : "There is no quorum without " + hosts + ", where etcd does not run.";
+        var meaning = isSilent
+                ? EFFECT + " Either the hosts are down, or the network is split and they still serve clients."
+                        + " Their console tells which."
+                : EFFECT;
+        return addRebuildCures(HOSTS_AWAY.inCluster(summary).meaning(meaning).shownBy(describeCopies()), away);
     }
 
     private Finding allMovedFinding(List<Whereabouts> moved, List<Address> away) {
@@ -202,12 +190,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     }
 
     private Finding majorityLostFinding(List<Address> withoutData, List<Address> away) {
-        return addRebuildCures(
-                LOST.inCluster("The quorum cannot return by itself: the data on " + Formats.joinWithAnd(withoutData)
-                                + " is gone or damaged.")
-                        .shownBy(describeCopies())
-                        .meaning(EFFECT),
-                away);
+        var summary = "The quorum cannot return by itself: the data on " + Formats.joinWithAnd(withoutData)
+                + " is gone or damaged.";
+        return addRebuildCures(LOST.inCluster(summary).shownBy(describeCopies()).meaning(EFFECT), away);
     }
 
     /// Adds the recovery or the restore. A host that is away may have more than either, so it is asked for first.
@@ -222,20 +207,20 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private List<Cure> adviseBringBack(List<Address> away) {
         var silent =
                 away.stream().filter(host -> AbsentHostCures.isAway(host, seen)).toList();
-        return silent.isEmpty()
-                ? found.stream()
-                        .filter(one -> one.isOn(away.getFirst())
-                                && one.layer() == Layer.HOST
-                                && !one.cures().isEmpty())
-                        .findFirst()
-                        .map(Finding::cures)
-                        .orElse(List.of(new Cure.ByHand("Put etcd's unit or manifest back on "
-                                + Formats.joinWithAnd(away) + ". That loses nothing.")))
-                : AbsentHostCures.adviseBringBack(silent, seen);
+        if (!silent.isEmpty()) {
+            return AbsentHostCures.adviseBringBack(silent, seen);
+        }
+        return found.stream()
+                .filter(one -> one.isOn(away.getFirst()) && one.layer() == Layer.HOST)
+                .map(Finding::cures)
+                .filter(cures -> !cures.isEmpty())
+                .findFirst()
+                .orElse(List.of(new Cure.ByHand(
+                        "Put etcd's unit or manifest back on " + Formats.joinWithAnd(away) + ". That loses nothing.")));
     }
 
     private List<Cure> adviseRebuild() {
-        var resort = new RebuildSource(seen);
+        var source = new RebuildSource(seen);
         // A move to new disks looks like a new cluster too, so members must also reject each other.
         var founders = RefoundedCluster.findFounders(seen);
         var second = !founders.isEmpty()
@@ -243,30 +228,29 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 ? founders
                 : List.<Address>of();
         Predicate<Address> isUnfit = host -> isDamaged(host) || second.contains(host);
-        var survivor = resort.rankSurvivors().stream().filter(isUnfit.negate()).findFirst();
-        var snapshot = resort.findBetterSnapshot(survivor);
+        var survivor = source.rankSurvivors().stream().filter(isUnfit.negate()).findFirst();
+        var snapshot = source.findBetterSnapshot(survivor);
         if (survivor.isPresent() && snapshot.isEmpty()) {
-            var inTheWay = resort.rankSurvivors().stream()
+            var inTheWay = source.rankSurvivors().stream()
                     .takeWhile(isUnfit)
                     .flatMap(host -> adviseSetAside(host, second.contains(host)).stream());
-            var recovery = new Cure.Command(
-                    "Rebuild the cluster from " + survivor.get()
-                            + ", which has the newest intact data that I could read. Writes that never reached it will"
-                            + " be lost.",
-                    resort.recoverCommand(survivor.get()));
+            var words = "Rebuild the cluster from " + survivor.get()
+                    + ", which has the newest intact data that I could read. Writes that never reached it will be"
+                    + " lost.";
+            var recovery = new Cure.Command(words, source.recoverCommand(survivor.get()));
             var usual = Stream.concat(inTheWay, Stream.of(recovery)).toList();
-            return Copy.on(survivor.get(), seen)
-                    .map(best -> new SetAsideData(seen)
-                            .adviseIfAhead(
-                                    best,
-                                    adviseStopToCompare(survivor.get(), best).orElse(usual)))
-                    .orElse(usual);
+            var best = Copy.on(survivor.get(), seen);
+            if (best.isEmpty()) {
+                return usual;
+            }
+            var cures = adviseStopToCompare(survivor.get(), best.get()).orElse(usual);
+            return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
         var restore = snapshot.<Cure>map(one -> new Cure.Command(
                         (survivor.isEmpty() ? MOVED_DATA + " Otherwise restore" : "Restore") + " the snapshot of "
                                 + Utc.day(one.at())
                                 + ". Writes since then will be lost, and what is on the hosts is set aside.",
-                        resort.restoreCommand(one)))
+                        source.restoreCommand(one)))
                 .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Delete nothing. " + MOVED_DATA
                         + " Otherwise restore a backup of your own with `etcdutl snapshot restore`."));
         var salvage = found.stream()
@@ -285,13 +269,12 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 new SetAsideData(seen).candidates().map(aside -> Copy.of(aside, seen.lineage())),
                 seen.catalog().bestToRestore().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())));
         var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
+        var words = "A snapshot or a backup may have more data than " + survivor
+                + ". I can compare them only after you stop etcd on " + survivor + ".";
         return seen.unit(survivor)
                 .filter(unit -> isUndecided && !unit.stopped())
                 .map(unit -> List.of(
-                        new Cure.ByHand(
-                                "A snapshot or a backup may have more data than " + survivor
-                                        + ". I can compare them only after you stop etcd on " + survivor + ".",
-                                unit.stopCommand()),
+                        new Cure.ByHand(words, unit.stopCommand()),
                         new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE)));
     }
 
@@ -304,20 +287,15 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var why = hasBegunAgain
                 ? "etcd on " + host + " began again with an empty disk, so its higher revision is of another history."
                 : "The damaged data on " + host + " may go further, but etcd cannot start from it.";
+        var words = why + " On " + host + ", set it aside. This deletes nothing.";
+        var label = hasBegunAgain ? "second" : "damaged";
         return seen.unit(host)
-                .flatMap(unit -> seen.data(host)
-                        .map(data -> new Cure.ByHand(
-                                why + " On " + host + ", set it aside. This deletes nothing.",
-                                unit.stopCommand(),
-                                SetAsideData.focusOn(host, unit, data)
-                                        .moveAside(hasBegunAgain ? "second" : "damaged"))));
+                .flatMap(unit -> seen.data(host).map(data -> SetAsideData.adviseMove(words, host, unit, data, label)));
     }
 
     private List<Clue> describeCopies() {
         var held = Copies.held(seen);
-        return held.isEmpty()
-                ? List.of()
-                : List.of(Clue.read(
-                        seen.at(), held.stream().map(Copies.Held::words).collect(Collectors.joining(", "))));
+        var words = held.stream().map(Copies.Held::words).collect(Collectors.joining(", "));
+        return held.isEmpty() ? List.of() : List.of(Clue.read(seen.at(), words));
     }
 }

@@ -92,22 +92,17 @@ record SetupChanges(ObservedMember member) {
 
     private Optional<Clue> describeChanges(List<Map.Entry<String, Instant>> files) {
         var booted = timeline().booted().filter(periodStart()::isBefore).map(at -> "the host booted at " + Utc.day(at));
-        var clauses = Stream.concat(
-                        files.stream()
-                                .limit(MOST_FILES)
-                                .map(file ->
-                                        Formats.printable(file.getKey()) + " changed at " + Utc.day(file.getValue())),
-                        booted.stream())
-                .toList();
+        var changed = files.stream()
+                .limit(MOST_FILES)
+                .map(file -> Formats.printable(file.getKey()) + " changed at " + Utc.day(file.getValue()));
+        var clauses = Stream.concat(changed, booted.stream()).toList();
         var period = lastReadyAt()
                 .map(at -> "Since etcd was last ready, at " + Utc.day(at))
                 .orElse("In the last " + WITHOUT_LOG.toDays() + " days");
-        return Optional.of(period)
-                .filter(_ -> !timeline().files().isEmpty())
-                .map(words -> Clue.read(
-                        member.seen().at(),
-                        words + ": " + (clauses.isEmpty() ? "no file of its setup changed" : String.join("; ", clauses))
-                                + "."));
+        var changes = clauses.isEmpty() ? "no file of its setup changed" : String.join("; ", clauses);
+        return timeline().files().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Clue.read(member.seen().at(), period + ": " + changes + "."));
     }
 
     /// The newest first.

@@ -48,17 +48,18 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
                         describeDifference("the unit's user", SetupDifferences::findUser),
                         describeDifference("the issuer of the peer certificate", one -> findIssuer(one, Role.PEER)),
                         describeDifference("the issuer of the server certificate", one -> findIssuer(one, Role.SERVER)),
-                        findOtherValue(one -> MemberCertificate.findChain(one, Role.PEER_CA)
-                                        .map(ca -> Set.copyOf(ca.all())))
-                                .map(_ -> "the CA file for peers has other certificates"),
-                        findOtherValue(one -> MemberCertificate.findChain(one, Role.CLIENT_CA)
-                                        .map(ca -> Set.copyOf(ca.all())))
-                                .map(_ -> "the CA file for clients has other certificates"),
+                        compareCaFile(Role.PEER_CA, "peers"),
+                        compareCaFile(Role.CLIENT_CA, "clients"),
                         findOtherValue(LostAddressCause::hasPeerAddress)
                                 .filter(theirs -> theirs)
                                 .map(_ -> "the host does not have the address of its peer URL"))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private Optional<String> compareCaFile(Role role, String users) {
+        return findOtherValue(one -> MemberCertificate.findChain(one, role).map(ca -> Set.copyOf(ca.all())))
+                .map(_ -> "the CA file for " + users + " has other certificates");
     }
 
     /// Returns a clause for each setting that differs.
@@ -75,28 +76,25 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
                 .filter(name -> !own.comparableValue(name).equals(model.comparableValue(name)))
                 .filter(name -> theirs.stream()
                         .allMatch(other -> other.comparableValue(name).equals(model.comparableValue(name))))
-                .map(name -> Formats.printable(name)
-                        + describeValues(
-                                own.displayValue(name),
-                                model.displayValue(name),
-                                model.values().containsKey(name)))
+                .map(name -> Formats.printable(name) + describeValues(name, own, model))
                 .toList();
-        return all.size() <= MOST_SETTINGS
-                ? all
-                : Stream.concat(
-                                all.stream().limit(MOST_SETTINGS),
-                                Stream.of(all.size() - MOST_SETTINGS + " more differ"))
-                        .toList();
+        if (all.size() <= MOST_SETTINGS) {
+            return all;
+        }
+        var rest = all.size() - MOST_SETTINGS + " more differ";
+        return Stream.concat(all.stream().limit(MOST_SETTINGS), Stream.of(rest)).toList();
     }
 
-    private static String describeValues(Optional<String> own, Optional<String> theirs, boolean isSetThere) {
+    private static String describeValues(String name, ComparableSettings settings, ComparableSettings model) {
+        var own = settings.displayValue(name);
+        var theirs = model.displayValue(name);
         if (own.isPresent() && theirs.isPresent()) {
             return " is " + own.get() + ", not " + theirs.get();
         }
         if (own.filter("unset"::equals).isPresent()) {
             return " is unset";
         }
-        return isSetThere ? " has another value" : " is set only here";
+        return model.values().containsKey(name) ? " has another value" : " is set only here";
     }
 
     private Optional<String> describeDifference(String what, Function<ObservedMember, Optional<String>> fact) {
@@ -142,8 +140,8 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
         return member.unit()
                 .filter(unit -> unit.container().isEmpty())
                 .flatMap(EtcdCommand::of)
-                .flatMap(command ->
-                        member.inspection().flatMap(exam -> exam.timeline().of(command.program())))
+                .flatMap(command -> member.inspection()
+                        .flatMap(inspection -> inspection.timeline().of(command.program())))
                 .map(file -> Formats.thousands(file.bytes()) + " bytes");
     }
 

@@ -5,10 +5,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
@@ -21,11 +19,11 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// Says what is wrong where no detector knows why. It never advises a plan: one that is chosen without a cause may
 /// destroy data and cure nothing.
@@ -49,25 +47,9 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
 
     List<Finding> detect() {
         return switch (seen.health()) {
-            case ClusterHealth.Clear clear ->
-                clear.members().stream()
-                        .flatMap(member -> clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)
-                                        && found.stream().noneMatch(finding -> explains(finding, member))
-                                ? Stream.of(downFinding(new Address(member.where()), member.endpoint(), why))
-                                : Stream.empty())
-                        .toList();
+            case ClusterHealth.Clear clear -> detectWithQuorum(clear);
             case ClusterHealth.NoQuorum _ ->
-                isExplained(finding -> finding.subject() instanceof Subject.Bot)
-                        ? List.of()
-                        : ObservedMember.all(seen).stream()
-                                .flatMap(member -> member.silence().stream())
-                                .filter(silent -> !isExplained(finding ->
-                                        finding.isOn(silent.endpoint().address())))
-                                .map(silent -> downFinding(
-                                        silent.endpoint().address(),
-                                        silent.endpoint().brief(),
-                                        silent.why()))
-                                .toList();
+                isExplained(finding -> finding.subject() instanceof Subject.Bot) ? List.of() : detectWithoutQuorum();
             case ClusterHealth.Blind(var reasons) ->
                 isExplained(finding -> finding.layer() == Layer.BOT || finding.layer() == Layer.CLUSTER)
                         ? List.of()
@@ -75,26 +57,39 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         };
     }
 
-    private boolean isExplained(Predicate<Finding> about) {
-        return found.stream().filter(Finding::matters).anyMatch(about);
+    private List<Finding> detectWithQuorum(ClusterHealth.Clear clear) {
+        var down = new ArrayList<Finding>();
+        for (var member : clear.members()) {
+            if (clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)
+                    && !isExplained(
+                            finding -> finding.subject() instanceof Subject.Host(var host) && member.isAt(host))) {
+                down.add(downFinding(new Address(member.where()), member.endpoint(), why));
+            }
+        }
+        return List.copyOf(down);
     }
 
-    private static boolean explains(Finding finding, Member member) {
-        return finding.matters() && finding.subject() instanceof Subject.Host(var host) && member.isAt(host);
+    private List<Finding> detectWithoutQuorum() {
+        return ObservedMember.all(seen).stream()
+                .filter(member -> !isExplained(finding -> finding.isOn(member.host())))
+                .flatMap(member -> member.silence().stream())
+                .map(silent -> downFinding(
+                        silent.endpoint().address(), silent.endpoint().brief(), silent.why()))
+                .toList();
+    }
+
+    private boolean isExplained(Predicate<Finding> about) {
+        return found.stream().filter(Finding::matters).anyMatch(about);
     }
 
     private Finding downFinding(Address host, String name, String why) {
         var isApart = seen.health() instanceof ClusterHealth.Clear clear
                 && seen.answered().stream()
                         .anyMatch(view -> view.endpoint().brief().equals(name) && !clear.isFollowedBy(view.status()));
-        var finding = DOWN.on(
-                        host,
-                        name
-                                + (isApart
-                                        ? " answers, but does not follow the leader. Either an election is going on,"
-                                                + " or it is cut off."
-                                        : " is down, and I do not know why."))
-                .shownBy(Clue.read(seen.at(), why));
+        var state = isApart
+                ? " answers, but does not follow the leader. Either an election is going on, or it is cut off."
+                : " is down, and I do not know why.";
+        var finding = DOWN.on(host, name + state).shownBy(Clue.read(seen.at(), why));
         if (seen.unit(host).isEmpty()) {
             return finding.meaning(explainWithoutLogin(host))
                     .curedBy(new Cure.ByHand(
@@ -110,10 +105,10 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                     .meaning("If the others came back with older disks, only " + host
                             + " has the later writes. Do not replace it. I can compare its data only while"
                             + " etcd is stopped.")
-                    .curedBy(List.of(
+                    .curedBy(
                             new Cure.ByHand(
                                     "On " + host + ", stop etcd. The others keep their quorum.", unit.stopCommand()),
-                            new Cure.Command("Then let me compare the data.", BotCommand.DIAGNOSE)));
+                            new Cure.Command("Then let me compare the data.", BotCommand.DIAGNOSE));
         }
         var compared = member.map(one -> new SetupChanges(one).addTo(finding.shownBy(quoteLastErrors(one))))
                 .orElse(finding);
@@ -172,21 +167,17 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
 
     /// What the kind of silence says by itself.
     private String explainWithoutLogin(Address host) {
-        var silence = seen.endpoints().stream()
-                .flatMap(view -> view instanceof EndpointView.Silent silent
-                                && view.endpoint().address().equals(host)
-                        ? Stream.of(silent.kind())
-                        : Stream.empty())
+        var silence = ObservedMember.all(seen).stream()
+                .filter(member -> member.host().equals(host))
+                .flatMap(member -> member.silence().stream())
                 .findFirst();
-        return "I cannot look at etcd on its host."
-                + silence.map(kind -> switch (kind) {
-                            case REFUSED -> " The host is up, and nothing listens on etcd's port.";
-                            case TIMEOUT ->
-                                " Either the host is down, or a firewall drops my packets. A login on " + host
-                                        + " tells which.";
-                            case TLS, DENIED, OTHER, TUNNEL, BOT_LATE -> "";
-                        })
-                        .orElse("");
+        var hint = silence.map(silent -> switch (silent.kind()) {
+            case REFUSED -> " The host is up, and nothing listens on etcd's port.";
+            case TIMEOUT ->
+                " Either the host is down, or a firewall drops my packets. A login on " + host + " tells which.";
+            case TLS, DENIED, OTHER, TUNNEL, BOT_LATE -> "";
+        });
+        return "I cannot look at etcd on its host." + hint.orElse("");
     }
 
     private Finding disagreementFinding(List<String> reasons) {

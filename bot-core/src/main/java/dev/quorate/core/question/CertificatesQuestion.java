@@ -68,12 +68,10 @@ record CertificatesQuestion() implements Question {
             rows.add(Row.GAP);
             rows.addAll(FindingText.whole(first));
         });
-        return Report.of(rows)
-                .about(due)
-                .offering(Stream.concat(
-                                due.stream().limit(1).flatMap(first -> first.commands().stream()),
-                                Stream.of("diagnose").filter(_ -> !unread.isEmpty()))
-                        .toList());
+        var buttons = Stream.concat(
+                due.stream().limit(1).flatMap(first -> first.commands().stream()),
+                Stream.of("diagnose").filter(_ -> !unread.isEmpty()));
+        return Report.of(rows).about(due).offering(buttons.toList());
     }
 
     private static String buildHeadline(ClusterState seen, List<CertificateExpiry> all, List<String> unread) {

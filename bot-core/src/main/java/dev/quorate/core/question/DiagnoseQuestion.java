@@ -101,11 +101,9 @@ public record DiagnoseQuestion() implements Question {
                                 && before.stream().noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {
-            return Optional.of(Report.of(List.of(
-                                    Report.Row.text("The measurement of " + second.name() + " shows nothing new.")))
-                            .judging(Findings.areHealthy(second, all))
-                            .about(all))
-                    .filter(_ -> isUndecided(first, before));
+            var row = Report.Row.text("The measurement of " + second.name() + " shows nothing new.");
+            var report = Report.of(List.of(row)).judging(Findings.areHealthy(second, all));
+            return Optional.of(report.about(all)).filter(_ -> isUndecided(first, before));
         }
         return Optional.of(
                 reportOn(second, all, new Advice(fresh, advice.first().filter(fresh::contains))));

@@ -71,26 +71,23 @@ record DiagnosisFile(ClusterState seen, List<Finding> findings) {
         if (host instanceof HostView.Unreached gone) {
             lines.add(gone.why());
         }
-        host.seen()
-                .ifPresent(facts ->
-                        lines.add(facts.hostName() + ", clock " + facts.skew().toMillis() + " ms off"
-                                + facts.etcdVersion()
-                                        .map(version -> ", etcd " + version)
-                                        .orElse("")));
+        host.seen().ifPresent(facts -> {
+            var version = facts.etcdVersion().map(one -> ", etcd " + one).orElse("");
+            lines.add(facts.hostName() + ", clock " + facts.skew().toMillis() + " ms off" + version);
+        });
         host.unit().ifPresent(unit -> {
             lines.add(unit.name() + " is " + unit.loadState() + ", " + unit.activeState() + " (" + unit.subState()
                     + "), " + unit.restarts() + " restarts");
             unit.dropIns().forEach(file -> lines.add("drop-in " + file.path()));
             SETTINGS.forEach(name -> unit.setting(name).ifPresent(value -> lines.add(name + "=" + value)));
         });
-        host.data()
-                .ifPresent(data -> lines.add(data.path()
-                        + (data.exists()
-                                ? " of " + data.owner() + ", mode " + data.mode() + ", holds " + data.entries()
-                                : " does not exist")
-                        + data.wal()
-                                .map(log -> ", log of member " + log.member() + " in cluster " + log.cluster())
-                                .orElse("")));
+        host.data().ifPresent(data -> {
+            var state = data.exists()
+                    ? " of " + data.owner() + ", mode " + data.mode() + ", holds " + data.entries()
+                    : " does not exist";
+            var wal = data.wal().map(log -> ", log of member " + log.member() + " in cluster " + log.cluster());
+            lines.add(data.path() + state + wal.orElse(""));
+        });
         seen.exam().log(host.address()).forEach(line -> lines.add("| " + Utc.day(line.at()) + " " + line.text()));
         return lines;
     }

@@ -53,10 +53,8 @@ public record HealthQuestion() implements Question {
                 .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
                 .toList();
         for (var finding : ofCluster.stream().limit(MOST_FINDINGS).toList()) {
-            rows.addAll(
-                    advice.first().filter(finding::equals).isPresent()
-                            ? FindingText.cause(finding)
-                            : summarize(finding));
+            var isNext = advice.first().equals(Optional.of(finding));
+            rows.addAll(isNext ? FindingText.cause(finding) : summarize(finding));
         }
         if (ofCluster.size() > MOST_FINDINGS) {
             rows.add(Report.Row.text("`diagnose` has " + (ofCluster.size() - MOST_FINDINGS) + " more."));

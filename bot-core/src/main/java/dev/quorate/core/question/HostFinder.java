@@ -28,14 +28,12 @@ public final class HostFinder {
                 .map(member -> new Address(member.where()));
         var onHosts =
                 seen.hosts().stream().filter(host -> isCalled(host, word, id)).map(HostView::address);
-        return Stream.of(
-                        knownHosts(seen).filter(host -> host.value().equalsIgnoreCase(word)),
-                        seen.endpoints().stream()
-                                .map(EndpointView::endpoint)
-                                .filter(url -> url.brief().equalsIgnoreCase(word))
-                                .map(Url::address),
-                        listed,
-                        onHosts)
+        var byAddress = knownHosts(seen).filter(host -> host.value().equalsIgnoreCase(word));
+        var byEndpoint = seen.endpoints().stream()
+                .map(EndpointView::endpoint)
+                .filter(url -> url.brief().equalsIgnoreCase(word))
+                .map(Url::address);
+        return Stream.of(byAddress, byEndpoint, listed, onHosts)
                 .flatMap(hosts -> hosts)
                 .findFirst();
     }

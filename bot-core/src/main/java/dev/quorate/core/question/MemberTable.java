@@ -29,13 +29,11 @@ record MemberTable(ClusterState seen) {
                 : seen.endpoints().stream().map(this::toEntry).toList();
         var width =
                 entries.stream().mapToInt(entry -> entry.where().length()).max().orElse(1);
+        var layout = "%-4s  %-" + width + "s  %s";
         return entries.stream()
-                .map(entry -> Report.Row.columns(String.format(
-                        Locale.ROOT,
-                        "%-4s  %-" + width + "s  %s",
-                        entry.state(),
-                        entry.where(),
-                        String.join(", ", entry.facts()))))
+                .map(entry -> String.format(
+                        Locale.ROOT, layout, entry.state(), entry.where(), String.join(", ", entry.facts())))
+                .map(Report.Row::columns)
                 .toList();
     }
 

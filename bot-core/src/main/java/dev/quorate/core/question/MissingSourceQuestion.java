@@ -66,11 +66,8 @@ public record MissingSourceQuestion(Kind kind) implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var advisor = new Advisor(planner, seen);
-        return Report.of(refusal(seen, planner, advisor.advise())
-                .text()
-                .lines()
-                .map(Report.Row::text)
-                .toList());
+        var text = refusal(seen, planner, advisor.advise()).text();
+        return Report.of(text.lines().map(Report.Row::text).toList());
     }
 
     public Refusal refusal(ClusterState seen, Planner planner, Advice advice) {
@@ -79,22 +76,21 @@ public record MissingSourceQuestion(Kind kind) implements Question {
         var advisor = new Advisor(planner, seen);
         var isNextStep =
                 Remedy.of(advice.nextStep()).commands().stream().anyMatch(command -> command.verb() == kind.verb);
+        var noSource =
+                kind == Kind.RECOVER ? "I see no host that has any data." : "I have no snapshot of this cluster.";
         var remedy = isNextStep
                 ? Remedy.diagnose()
                 : completeCommand(seen)
                         .map(command -> offerCommand(command, seen, advisor))
-                        .orElse(Remedy.byHand(
-                                kind == Kind.RECOVER
-                                        ? "I see no host that has any data."
-                                        : "I have no snapshot of this cluster."));
+                        .orElse(Remedy.byHand(noSource));
         return advisor.completeRefusal(new Refusal(what, why, remedy), advice);
     }
 
     private Optional<BotCommand> completeCommand(ClusterState seen) {
-        var resort = new RebuildSource(seen);
+        var rebuild = new RebuildSource(seen);
         return switch (kind) {
-            case RECOVER -> resort.bestSurvivor().map(resort::recoverCommand);
-            case RESTORE -> seen.catalog().bestToRestore().map(resort::restoreCommand);
+            case RECOVER -> rebuild.bestSurvivor().map(rebuild::recoverCommand);
+            case RESTORE -> seen.catalog().bestToRestore().map(rebuild::restoreCommand);
         };
     }
 
@@ -109,11 +105,7 @@ public record MissingSourceQuestion(Kind kind) implements Question {
                 "My newest good snapshot is from "
                         + Utc.day(seen.catalog().bestToRestore().orElseThrow().at()) + ".";
         };
-        return Remedy.ofCommand(
-                source
-                        + (command.clause().isEmpty()
-                                ? " Use it only if you need that."
-                                : " Use it only if " + command.clause() + " is gone for good."),
-                command);
+        var condition = command.clause().isEmpty() ? "you need that" : command.clause() + " is gone for good";
+        return Remedy.ofCommand(source + " Use it only if " + condition + ".", command);
     }
 }

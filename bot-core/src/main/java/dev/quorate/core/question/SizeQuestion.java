@@ -48,16 +48,13 @@ record SizeQuestion() implements Question {
                 sized.stream().mapToLong(view -> view.status().dbBytes()).max().orElseThrow();
         var rows = new ArrayList<>(List.of(Row.headline(
                 "The database of " + seen.name() + " has " + Amounts.bytes(largest) + " on its largest member.")));
-        sized.forEach(view -> rows.add(Row.columns(view.endpoint().address() + "  "
-                + Amounts.bytes(view.status().dbBytes())
-                + (view.status().dbInUseBytes() > 0
-                        ? ", " + Amounts.bytes(view.status().dbInUseBytes()) + " in use"
-                        : "")
-                + seen.exam()
-                        .of(view.endpoint())
-                        .flatMap(Vitals::quota)
-                        .map(quota -> ", quota " + Amounts.bytes(quota))
-                        .orElse(""))));
+        for (var view : sized) {
+            var status = view.status();
+            var inUse = status.dbInUseBytes() > 0 ? ", " + Amounts.bytes(status.dbInUseBytes()) + " in use" : "";
+            var quota = seen.exam().of(view.endpoint()).flatMap(Vitals::quota);
+            rows.add(Row.columns(view.endpoint().address() + "  " + Amounts.bytes(status.dbBytes()) + inUse
+                    + quota.map(bytes -> ", quota " + Amounts.bytes(bytes)).orElse("")));
+        }
         rows.addAll(VersionQuestion.listSilentMembers(seen));
         return Report.of(rows);
     }

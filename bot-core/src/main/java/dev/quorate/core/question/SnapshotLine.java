@@ -46,10 +46,10 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
 
     private static String describeAgreement(MemberAgreement found) {
         if (found.isMajority()) {
-            return found.agreeing() + " of " + found.voters() + " voters agreed"
-                    + (found.differing().isEmpty()
-                            ? "."
-                            : ", and " + found.differing().size() + " differed.");
+            var ending = found.differing().isEmpty()
+                    ? "."
+                    : ", and " + found.differing().size() + " differed.";
+            return found.agreeing() + " of " + found.voters() + " voters agreed" + ending;
         }
         return found.isDisputed()
                 ? "The voters differed, and no majority had this data."

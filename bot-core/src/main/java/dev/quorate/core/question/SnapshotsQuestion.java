@@ -72,10 +72,10 @@ record SnapshotsQuestion() implements Question {
         }
         rows.add(Row.text("I see another tool's backup only after `restore cluster from` has named it."));
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
-            rows.addAll(List.of(
-                    Row.text("A restore loses every write since its snapshot. First see whether a milder cure fits:"),
-                    Row.command("diagnose")));
-            return Report.of(rows).offering(List.of("diagnose"));
+            return endWithCommand(
+                    rows,
+                    "A restore loses every write since its snapshot. First see whether a milder cure fits:",
+                    "diagnose");
         }
         // `save snapshot` would say that a deletion was meant.
         var rescue = catalog.bestToRestore()
@@ -83,12 +83,14 @@ record SnapshotsQuestion() implements Question {
                         && catalog.findBeforeLoss(all.getFirst()).isPresent())
                 .map(best -> "preview " + BotCommand.restore(best).typed());
         if (rescue.isPresent()) {
-            rows.addAll(List.of(
-                    Row.text("If the loss was not intended, see what a restore would do:"), Row.command(rescue.get())));
-            return Report.of(rows).offering(List.of(rescue.get()));
+            return endWithCommand(rows, "If the loss was not intended, see what a restore would do:", rescue.get());
         }
-        rows.addAll(List.of(Row.text("To take one now:"), Row.command("save snapshot")));
-        return Report.of(rows).offering(List.of("save snapshot"));
+        return endWithCommand(rows, "To take one now:", "save snapshot");
+    }
+
+    private static Report endWithCommand(List<Row> rows, String words, String command) {
+        rows.addAll(List.of(Row.text(words), Row.command(command)));
+        return Report.of(rows).offering(List.of(command));
     }
 
     private static List<Row> explainLatest(SnapshotCatalog catalog) {

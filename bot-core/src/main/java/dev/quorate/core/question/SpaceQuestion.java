@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.detect.data.CompactionAdvice;
+import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
@@ -97,12 +98,10 @@ record SpaceQuestion() implements Question {
         if (!usage.prefixes().isEmpty()) {
             rows.add(Row.GAP);
             rows.add(formatRow("live", "history", "keys", "prefix"));
-            limitPrefixes(usage.prefixes())
-                    .forEach(one -> rows.add(formatRow(
-                            Amounts.bytes(one.liveBytes()),
-                            Amounts.bytes(one.historyBytes()),
-                            String.format(Locale.ROOT, "%,d", one.keys()),
-                            one.name())));
+            for (var one : limitPrefixes(usage.prefixes())) {
+                var live = Amounts.bytes(one.liveBytes());
+                rows.add(formatRow(live, Amounts.bytes(one.historyBytes()), Formats.thousands(one.keys()), one.name()));
+            }
         }
         rows.add(Row.GAP);
         var command = addAdvice(larger.orElse(source), fileBytes, health, usage, rows);

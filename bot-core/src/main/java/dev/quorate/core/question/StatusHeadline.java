@@ -25,14 +25,10 @@ public final class StatusHeadline {
             case ClusterHealth.Clear clear -> seen.name() + of(seen, clear, findings);
             case ClusterHealth.NoQuorum _
             when Findings.isPaused(seen, findings) -> seen.name() + " is being defragmented: reads and writes wait.";
-            case ClusterHealth.NoQuorum _ ->
-                cannotSee(seen, findings)
-                        ? "I cannot see " + seen.name() + ". It may be healthy."
-                        : seen.name() + " is without quorum: reads and writes fail.";
-            case ClusterHealth.Blind _ ->
-                cannotSee(seen, findings)
-                        ? "I cannot see " + seen.name() + ". It may be healthy."
-                        : seen.name() + " is split: its members disagree about the cluster.";
+            case ClusterHealth.NoQuorum _, ClusterHealth.Blind _
+            when cannotSee(seen, findings) -> "I cannot see " + seen.name() + ". It may be healthy.";
+            case ClusterHealth.NoQuorum _ -> seen.name() + " is without quorum: reads and writes fail.";
+            case ClusterHealth.Blind _ -> seen.name() + " is split: its members disagree about the cluster.";
         };
     }
 

@@ -40,10 +40,8 @@ record VersionQuestion() implements Question {
                 .map(Object::toString)
                 .toList();
         if (versions.isEmpty()) {
-            return Report.of(List.of(
-                            Row.headline("I cannot read the version of " + seen.name() + "."),
-                            Row.text("No member answers.")))
-                    .offering(List.of("diagnose"));
+            var headline = Row.headline("I cannot read the version of " + seen.name() + ".");
+            return Report.of(List.of(headline, Row.text("No member answers."))).offering(List.of("diagnose"));
         }
         var rows = new ArrayList<>(
                 List.of(Row.headline(seen.name() + " runs etcd " + String.join(" and ", versions) + ".")));

@@ -37,13 +37,11 @@ record RemovedFlagCheck(ClusterState seen, ClusterHealth.Clear now, TargetReleas
                 var written = findSettings(
                         unit, name -> isDropped(name) && RenamedFlag.of(name).isEmpty());
                 if (!written.isEmpty()) {
+                    var v2 = VersionEffect.V2_WRITES_STOP_START;
                     steps.add("Take " + String.join(", ", written) + " out of the settings of etcd on " + member.where()
                             + " and restart it: " + to.minorVersion()
                             + " exits at a flag that it does not know, and ignores such a variable."
-                            + (writesV2(unit)
-                                    ? " etcd " + VersionEffect.V2_WRITES_STOP_START.effect() + ": "
-                                            + VersionEffect.V2_WRITES_STOP_START.remedy() + "."
-                                    : ""));
+                            + (writesV2(unit) ? " etcd " + v2.effect() + ": " + v2.remedy() + "." : ""));
                 }
             });
         }
@@ -56,18 +54,15 @@ record RemovedFlagCheck(ClusterState seen, ClusterHealth.Clear now, TargetReleas
                 .filter(member -> findUnit(member).isEmpty())
                 .map(Member::where)
                 .toList();
-        return hidden.isEmpty()
-                ? List.of()
-                : removedFlags().stream()
-                        .map(flags -> "I did not see the settings of etcd on "
-                                + (hidden.size() == now.members().size() ? "any host" : String.join(", ", hidden))
-                                + ": look there for "
-                                + String.join(", ", flags.flags())
-                                + ", which " + to.minorVersion() + " no longer knows."
-                                + (RenamedFlag.ALL.stream().anyMatch(flag -> flags.has(flag.name()))
-                                        ? " Replace those that have a successor: `etcd --help` names it."
-                                        : ""))
-                        .toList();
+        var flags = removedFlags().orElse(null);
+        if (hidden.isEmpty() || flags == null) {
+            return List.of();
+        }
+        var hosts = hidden.size() == now.members().size() ? "any host" : String.join(", ", hidden);
+        var hasSuccessor = RenamedFlag.ALL.stream().anyMatch(flag -> flags.has(flag.name()));
+        return List.of("I did not see the settings of etcd on " + hosts + ": look there for "
+                + String.join(", ", flags.flags()) + ", which " + to.minorVersion() + " no longer knows."
+                + (hasSuccessor ? " Replace those that have a successor: `etcd --help` names it." : ""));
     }
 
     private List<Member> membersToUpgrade() {

@@ -33,9 +33,10 @@ record StoredMembersCheck(ClusterHealth.Clear now, TargetRelease to, Map<MemberI
                     var stale = StaleMembers.of(records, now);
                     marked.addAll(stale.learners());
                     for (var one : stale.removed()) {
+                        var name = one.peerUrl().isEmpty() ? one.id().hex() : one.peerUrl();
                         staleMembers
                                 .computeIfAbsent(member, _ -> new TreeSet<>())
-                                .add(one.peerUrl().isEmpty() ? one.id().hex() : one.peerUrl());
+                                .add(name);
                     }
                 }
             }

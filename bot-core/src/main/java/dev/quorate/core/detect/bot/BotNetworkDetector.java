@@ -98,15 +98,13 @@ public final class BotNetworkDetector implements Detector {
         }
         var right = isTls(wrong.getFirst()) ? "http" : "https";
         var urls = wrong.stream().map(member -> member.view().endpoint()).toList();
-        return Optional.of(SCHEME.at(
-                        chooseSubject(wrong),
-                        "My configuration has " + Amounts.list(urls) + ", but etcd speaks " + right + " there.")
+        var summary = "My configuration has " + Amounts.list(urls) + ", but etcd speaks " + right + " there.";
+        var rest = right.equals("https")
+                ? "add tls with etcd's CA, and restart me."
+                : "take tls out, and restart me. If etcd should speak TLS, correct its --listen-client-urls instead.";
+        return Optional.of(SCHEME.at(chooseSubject(wrong), summary)
                 .meaning(OWN_FAULT)
-                .curedBy(new Cure.ByHand("Write " + right + ":// in my endpoints, "
-                        + (right.equals("https") ? "add tls with etcd's CA" : "take tls out") + ", and restart me."
-                        + (right.equals("http")
-                                ? " If etcd should speak TLS, correct its --listen-client-urls instead."
-                                : ""))));
+                .curedBy(new Cure.ByHand("Write " + right + ":// in my endpoints, " + rest)));
     }
 
     private static Optional<Finding> detectDnsFailure(List<ObservedMember> silent) {
@@ -162,12 +160,11 @@ public final class BotNetworkDetector implements Detector {
         }
         var first = blocked.getFirst();
         var port = first.view().endpoint().port();
+        var summary = "etcd runs on "
+                + ObservedMember.listHosts(blocked)
+                + ", but I cannot connect to its client port " + port + ".";
         return Optional.of(CLIENT_PORT
-                .at(
-                        chooseSubject(blocked),
-                        "etcd runs on "
-                                + ObservedMember.listHosts(blocked)
-                                + ", but I cannot connect to its client port " + port + ".")
+                .at(chooseSubject(blocked), summary)
                 .shownBy(describeSilence(first), findSignOfLife(first).orElseThrow())
                 .meaning("Either a firewall is in my way, or etcd listens at another address. Other clients may be"
                         + " shut out too. A restart or a replacement would not help.")
@@ -201,13 +198,15 @@ public final class BotNetworkDetector implements Detector {
                     .filter(_ -> runs);
         }
         return member.others().stream()
-                .filter(other -> member.id()
-                                .flatMap(id ->
-                                        other.vitals().latest().flatMap(sample -> sample.of(Metric.ACTIVE_PEERS, id)))
-                                .orElse(0L)
-                        > 0)
+                .filter(other -> hasActivePeer(other, member))
                 .findFirst()
                 .map(other -> other.sampleEvidence(other.host() + " is in contact with " + member.host() + "."));
+    }
+
+    private static boolean hasActivePeer(ObservedMember member, ObservedMember peer) {
+        var sample = member.vitals().latest();
+        var active = peer.id().flatMap(id -> sample.flatMap(one -> one.of(Metric.ACTIVE_PEERS, id)));
+        return active.orElse(0L) > 0;
     }
 
     /// The finding belongs to a member if only that one is hidden.

@@ -45,15 +45,13 @@ public final class DamagedSnapshotDetector implements Detector {
 
     private static Finding toFinding(Snapshot damaged, ClusterState seen) {
         var restoreTest = damaged.proof().orElseThrow();
+        var usable = seen.catalog().latest().map(one -> "The newest usable one is " + one.describeAge(seen.at()) + ".");
+        var cure = seen.health() instanceof ClusterHealth.Clear
+                ? new Cure.Command("Check my disk, then:", BotCommand.SAVE_SNAPSHOT)
+                : new Cure.ByHand("Check my disk.");
         return DAMAGED.inCluster("My newest snapshot is damaged.")
                 .shownBy(Clue.read(restoreTest.at(), damaged.fileName() + ": " + restoreTest.detail()))
-                .meaning(seen.catalog()
-                        .latest()
-                        .map(usable -> "The newest usable one is " + usable.describeAge(seen.at()) + ".")
-                        .orElse("I have no usable one."))
-                .curedBy(
-                        seen.health() instanceof ClusterHealth.Clear
-                                ? new Cure.Command("Check my disk, then:", BotCommand.SAVE_SNAPSHOT)
-                                : new Cure.ByHand("Check my disk."));
+                .meaning(usable.orElse("I have no usable one."))
+                .curedBy(cure);
     }
 }

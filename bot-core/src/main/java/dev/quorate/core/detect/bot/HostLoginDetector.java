@@ -9,8 +9,8 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 /// A member is up, but the bot cannot log in on its host. It could neither explain nor repair a fault there.
 
 public final class HostLoginDetector implements Detector {
@@ -29,17 +29,16 @@ public final class HostLoginDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return seen.hosts().stream()
-                .flatMap(host -> host instanceof HostView.Unreached gone
-                                && gone.obstacle() != HostView.Obstacle.NOT_CONFIGURED
-                                && gone.obstacle() != HostView.Obstacle.JUMP_HOST
-                                && AbsentHostCures.isAnswering(gone.address(), seen)
-                        ? Stream.of(UNCHECKED
-                                .on(
-                                        gone.address(),
-                                        "I could not check the host " + gone.address() + ": " + gone.why() + ".")
-                                .curedBy(new Cure.ByHand(gone.instead())))
-                        : Stream.empty())
-                .toList();
+        var found = new ArrayList<Finding>();
+        for (var host : seen.hosts()) {
+            if (host instanceof HostView.Unreached gone
+                    && gone.obstacle() != HostView.Obstacle.NOT_CONFIGURED
+                    && gone.obstacle() != HostView.Obstacle.JUMP_HOST
+                    && AbsentHostCures.isAnswering(gone.address(), seen)) {
+                var summary = "I could not check the host " + gone.address() + ": " + gone.why() + ".";
+                found.add(UNCHECKED.on(gone.address(), summary).curedBy(new Cure.ByHand(gone.instead())));
+            }
+        }
+        return found;
     }
 }

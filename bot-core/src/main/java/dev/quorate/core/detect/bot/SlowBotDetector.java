@@ -47,13 +47,12 @@ public final class SlowBotDetector implements Detector {
 
     /// Returns the note for a bot that has lost this much of the last minute, if that is worth one.
     public static Optional<Finding> noteLostTime(Duration lost) {
-        return lost.compareTo(WORTH_A_NOTE) < 0
-                ? Optional.empty()
-                : Optional.of(SLOW.at(
-                                new Subject.Bot(),
-                                "My own machine is short of CPU and held me up for " + Amounts.duration(lost)
-                                        + " of the last minute, so I wait longer for answers.")
-                        .curedBy(new Cure.ByHand(CURE)));
+        if (lost.compareTo(WORTH_A_NOTE) < 0) {
+            return Optional.empty();
+        }
+        var summary = "My own machine is short of CPU and held me up for " + Amounts.duration(lost)
+                + " of the last minute, so I wait longer for answers.";
+        return Optional.of(SLOW.at(new Subject.Bot(), summary).curedBy(new Cure.ByHand(CURE)));
     }
 
     /// Whether it is that note. An answer tells it last.

@@ -118,12 +118,11 @@ public final class SnapshotFaultDetector implements Detector {
     }
 
     private static Finding otherClusterFinding(Snapshot newest, ClusterState seen) {
+        var cluster = newest.provenance().cluster().orElseThrow();
+        var evidence = newest.fileName() + " is of cluster " + cluster + ", not of "
+                + seen.lineage().words();
         return FOREIGN.inCluster("The newest snapshot of " + seen.name() + " has another cluster id.")
-                .shownBy(Clue.read(
-                        seen.at(),
-                        newest.fileName() + " is of cluster "
-                                + newest.provenance().cluster().orElseThrow() + ", not of "
-                                + seen.lineage().words()))
+                .shownBy(Clue.read(seen.at(), evidence))
                 .meaning("It may hold another cluster's data.")
                 .curedBy(new Cure.ByHand(
                         "Check endpoints and cluster-id in my configuration, and that no other cluster keeps"

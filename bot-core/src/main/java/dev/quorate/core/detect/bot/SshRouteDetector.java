@@ -49,14 +49,12 @@ public final class SshRouteDetector implements Detector {
     public List<Finding> in(ClusterState seen) {
         var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
         var groups = new LinkedHashMap<Subject, List<CutOffHost>>();
-        findCutOffHosts(seen)
-                .forEach(one -> groups.computeIfAbsent(
-                                // Beside a quorum, the finding is why this one member counts as down.
-                                hasQuorum && isSilent(one.host(), seen)
-                                        ? new Subject.Host(one.host())
-                                        : new Subject.Bot(),
-                                _ -> new ArrayList<>())
-                        .add(one));
+        for (var one : findCutOffHosts(seen)) {
+            // Beside a quorum, the finding is why this one member counts as down.
+            Subject subject =
+                    hasQuorum && isSilent(one.host(), seen) ? new Subject.Host(one.host()) : new Subject.Bot();
+            groups.computeIfAbsent(subject, _ -> new ArrayList<>()).add(one);
+        }
         return groups.entrySet().stream()
                 .map(group -> toFinding(group.getKey(), group.getValue(), seen))
                 .map(found -> hasQuorum ? found.as(Severity.WARNING) : found)
@@ -99,15 +97,12 @@ public final class SshRouteDetector implements Detector {
         var meaning = hidden.stream().anyMatch(one -> isSilent(one.host(), seen))
                 ? "This is my own trouble. etcd may be well there, so stop and replace nothing."
                 : "etcd is not affected, but I cannot check or repair these hosts.";
+        var reasons = hidden.stream().map(CutOffHost::why).distinct();
+        var hint = isJump ? " To use another jump host, change `ssh.jump` and reload me." : "";
         return first.code()
                 .at(subject, summary)
-                .shownBy(hidden.stream()
-                        .map(CutOffHost::why)
-                        .distinct()
-                        .map(why -> Clue.read(seen.at(), why + "."))
-                        .toList())
+                .shownBy(reasons.map(why -> Clue.read(seen.at(), why + ".")).toList())
                 .meaning(meaning)
-                .curedBy(new Cure.ByHand(first.instead()
-                        + (isJump ? " To use another jump host, change `ssh.jump` and reload me." : "")));
+                .curedBy(new Cure.ByHand(first.instead() + hint));
     }
 }

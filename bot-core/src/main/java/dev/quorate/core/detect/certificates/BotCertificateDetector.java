@@ -125,22 +125,26 @@ public final class BotCertificateDetector implements Detector {
     }
 
     private static Optional<Finding> detectBadDates(Credentials own, ClusterState seen) {
-        return own.identity()
-                .flatMap(identity -> identity.certificate().content().flatMap(chain -> {
-                    var name = "My own certificate " + identity.certificate().path();
-                    if (chain.until().isBefore(seen.at())) {
-                        return Optional.of(EXPIRED.at(BOT, name + " expired on " + Utc.day(chain.until()) + ".")
-                                .curedBy(adviseRenewal(identity, seen)));
-                    }
-                    return chain.from().isAfter(seen.at())
-                            ? Optional.of(EARLY.at(BOT, name + " is not valid before " + Utc.day(chain.from()) + ".")
-                                    .shownBy(Clue.read(seen.at(), "My clock says " + Utc.day(seen.at()) + "."))
-                                    .curedBy(new Cure.ByHand(
-                                            "Check the clocks of my machine and of the one that signed it. If mine is"
-                                                    + " right, have the certificate signed again.",
-                                            "timedatectl")))
-                            : Optional.empty();
-                }));
+        var chain = own.identity()
+                .flatMap(identity -> identity.certificate().content())
+                .orElse(null);
+        if (chain == null) {
+            return Optional.empty();
+        }
+        var identity = own.identity().orElseThrow();
+        var name = "My own certificate " + identity.certificate().path();
+        if (chain.until().isBefore(seen.at())) {
+            return Optional.of(EXPIRED.at(BOT, name + " expired on " + Utc.day(chain.until()) + ".")
+                    .curedBy(adviseRenewal(identity, seen)));
+        }
+        return chain.from().isAfter(seen.at())
+                ? Optional.of(EARLY.at(BOT, name + " is not valid before " + Utc.day(chain.from()) + ".")
+                        .shownBy(Clue.read(seen.at(), "My clock says " + Utc.day(seen.at()) + "."))
+                        .curedBy(new Cure.ByHand(
+                                "Check the clocks of my machine and of the one that signed it. If mine is"
+                                        + " right, have the certificate signed again.",
+                                "timedatectl")))
+                : Optional.empty();
     }
 
     private static Optional<Finding> detectRefusal(Credentials own, List<Contact.Tls> handshakes, ClusterState seen) {
@@ -160,12 +164,10 @@ public final class BotCertificateDetector implements Detector {
                             "Add tls.cert and tls.key to this cluster in my configuration, and restart me.")));
         }
         var identity = own.identity().get();
-        return identity.certificate()
-                .content()
-                .map(chain -> REFUSED.at(
-                                BOT,
-                                "etcd refuses my own certificate "
-                                        + identity.certificate().path() + ". " + explainRefusal(chain, wanted, own))
+        var file = identity.certificate();
+        var refuses = "etcd refuses my own certificate " + file.path() + ". ";
+        return file.content()
+                .map(chain -> REFUSED.at(BOT, refuses + explainRefusal(chain, wanted, own))
                         .shownBy(asks)
                         .curedBy(BotCertificateRenewal.advise(identity, seen)));
     }
@@ -199,20 +201,17 @@ public final class BotCertificateDetector implements Detector {
         var file = own.authority().orElseThrow().path();
         var first = handshakes.getFirst();
         var source = members.stream()
-                .flatMap(member -> member
-                        .unit()
-                        .flatMap(unit -> unit.onHost("ETCD_TRUSTED_CA_FILE"))
-                        .map(path -> path + " of " + member.host())
-                        .stream())
+                .flatMap(member -> member.unit().stream()
+                        .flatMap(unit -> unit.onHost("ETCD_TRUSTED_CA_FILE").stream())
+                        .map(path -> path + " of " + member.host()))
                 .findFirst()
                 .orElse("the cluster's CA certificate");
+        var evidence = first.dialed() + " shows one from "
+                + Formats.printable(first.shown().issuer()) + ". My file holds "
+                + Formats.printable(ca.subject()) + " of " + Utc.day(ca.from()) + ".";
         return Optional.of(AUTHORITY
                 .at(BOT, "My CA file " + file + " has not signed the certificates that the members show.")
-                .shownBy(Clue.read(
-                        members.getFirst().seen().at(),
-                        first.dialed() + " shows one from "
-                                + Formats.printable(first.shown().issuer()) + ". My file holds "
-                                + Formats.printable(ca.subject()) + " of " + Utc.day(ca.from()) + "."))
+                .shownBy(Clue.read(members.getFirst().seen().at(), evidence))
                 .curedBy(new Cure.ByHand("Check that my endpoints are this cluster's. Then copy " + source + " to "
                         + file + " on my machine. I need no restart.")));
     }

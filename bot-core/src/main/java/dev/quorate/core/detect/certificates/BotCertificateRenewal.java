@@ -17,42 +17,41 @@ public final class BotCertificateRenewal {
     private BotCertificateRenewal() {}
 
     public static Cure advise(Credentials.Identity own, ClusterState seen) {
-        var path = Formats.shellWord(own.certificate().path());
+        var file = own.certificate().path();
+        var path = Formats.shellWord(file);
         var request = "openssl x509 -x509toreq -in " + path + " -signkey " + Formats.shellWord(own.keyPath());
-        return seen.hosts().stream()
+        var signing = seen.hosts().stream()
                 .flatMap(host -> signCommand(host, seen).stream())
-                .findFirst()
-                // A file that holds the key too must not be written over.
-                .filter(_ -> !own.keyPath().equals(own.certificate().path()))
-                .map(signing -> new Cure.ByHand(
-                        "Have etcd's CA sign a new one. I need no restart. On my machine, as somebody who may read my"
-                                + " key and use SSH:",
-                        "new=$(" + request + " | " + signing + ") && echo \"$new\" >" + path))
-                .orElseGet(() -> new Cure.ByHand(
-                        "Have etcd's CA sign a new one with the usage clientAuth, and let it replace the certificate"
-                                + " in "
-                                + own.certificate().path()
-                                + ". I need no restart. On my machine, this prints the request:",
-                        request));
+                .findFirst();
+        // A file that holds the key too must not be written over.
+        if (signing.isPresent() && !own.keyPath().equals(file)) {
+            return new Cure.ByHand(
+                    "Have etcd's CA sign a new one. I need no restart. On my machine, as somebody who may read my"
+                            + " key and use SSH:",
+                    "new=$(" + request + " | " + signing.get() + ") && echo \"$new\" >" + path);
+        }
+        return new Cure.ByHand(
+                "Have etcd's CA sign a new one with the usage clientAuth, and let it replace the certificate in " + file
+                        + ". I need no restart. On my machine, this prints the request:",
+                request);
     }
 
     /// Returns the command that signs a request on this host, if the CA's key is known to be there, or kubeadm would
     /// have put it there.
     private static Optional<String> signCommand(HostView host, ClusterState seen) {
-        return host.unit()
-                .map(TlsFiles::new)
-                .flatMap(files -> seen.exam()
-                        .certificates()
-                        .findOnHost(host.address())
-                        .map(HostCertificates::authorityKey)
-                        .orElseGet(() -> files.kubeadmFolder().map(folder -> folder + "/etcd/ca.key"))
-                        .filter(key -> key.matches(PLAIN_PATH))
-                        .flatMap(key -> files.findCaFile(Use.CLIENT)
-                                .filter(ca -> ca.matches(PLAIN_PATH))
-                                .map(ca -> "ssh " + host.address() + " \"sudo bash -c 'openssl x509 -req -days 365 -CA "
-                                        + ca
-                                        + " -CAkey " + key + " -set_serial "
-                                        + seen.at().toEpochMilli()
-                                        + " -extfile <(echo extendedKeyUsage=clientAuth)'\"")));
+        var files = host.unit().map(TlsFiles::new).orElse(null);
+        if (files == null) {
+            return Optional.empty();
+        }
+        var certificates = seen.exam().certificates().findOnHost(host.address());
+        return certificates
+                .map(HostCertificates::authorityKey)
+                .orElseGet(() -> files.kubeadmFolder().map(folder -> folder + "/etcd/ca.key"))
+                .filter(key -> key.matches(PLAIN_PATH))
+                .flatMap(key -> files.findCaFile(Use.CLIENT)
+                        .filter(ca -> ca.matches(PLAIN_PATH))
+                        .map(ca -> "ssh " + host.address() + " \"sudo bash -c 'openssl x509 -req -days 365 -CA " + ca
+                                + " -CAkey " + key + " -set_serial " + seen.at().toEpochMilli()
+                                + " -extfile <(echo extendedKeyUsage=clientAuth)'\""));
     }
 }

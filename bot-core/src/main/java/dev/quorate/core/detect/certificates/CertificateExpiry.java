@@ -85,25 +85,22 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
         var where = new Subject.Host(member.host());
         var used = MemberCertificate.listByRole(member);
         // A container may go on showing a certificate whose file was replaced.
+        var file = used.get(Role.SERVER);
         var stale = MemberCertificate.fromHandshake(member.vitals().clientPort(), Role.SERVER)
-                .filter(shown -> Optional.ofNullable(used.get(Role.SERVER))
-                        .filter(file ->
-                                !file.facts().until().equals(shown.facts().until()))
-                        .isPresent());
-        return Stream.concat(
-                Stream.concat(used.values().stream(), stale.stream())
-                        .map(one -> new CertificateExpiry(
-                                kindOf(one.role()),
-                                where,
-                                one.isFile()
-                                        ? one.name()
-                                        : one.chain()
-                                                .map(CertificateExpiry::printableSubject)
-                                                .orElse(""),
-                                one.facts().until())),
-                MemberCertificate.listIntermediates(used.values()).stream()
-                        .map(link ->
-                                new CertificateExpiry(Kind.AUTHORITY, where, printableSubject(link), link.until())));
+                .filter(shown -> file != null
+                        && !file.facts().until().equals(shown.facts().until()));
+        var own = Stream.concat(used.values().stream(), stale.stream())
+                .map(one -> new CertificateExpiry(
+                        kindOf(one.role()), where, nameOf(one), one.facts().until()));
+        var intermediates = MemberCertificate.listIntermediates(used.values()).stream()
+                .map(link -> new CertificateExpiry(Kind.AUTHORITY, where, printableSubject(link), link.until()));
+        return Stream.concat(own, intermediates);
+    }
+
+    private static String nameOf(MemberCertificate used) {
+        return used.isFile()
+                ? used.name()
+                : used.chain().map(CertificateExpiry::printableSubject).orElse("");
     }
 
     private static Kind kindOf(Role role) {
@@ -134,13 +131,9 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
                         MemberCertificate.fromHandshake(member.vitals().clientPort(), Role.SERVER).stream())
                 .flatMap(used -> used.chain().stream())
                 .toList();
-        return BotCertificateDetector.findCredentials(seen)
-                .authority()
-                .flatMap(file -> file.content()
-                        .map(bundle -> new CertificateExpiry(
-                                Kind.AUTHORITY,
-                                new Subject.Bot(),
-                                file.path(),
-                                bundle.reliedOnBy(shown).until())));
+        var authority = BotCertificateDetector.findCredentials(seen).authority();
+        return authority.flatMap(file -> file.content()
+                .map(bundle -> bundle.reliedOnBy(shown).until())
+                .map(until -> new CertificateExpiry(Kind.AUTHORITY, new Subject.Bot(), file.path(), until)));
     }
 }

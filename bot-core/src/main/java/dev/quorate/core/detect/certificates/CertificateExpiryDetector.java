@@ -12,7 +12,6 @@ import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
-import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
@@ -32,6 +31,7 @@ import java.util.stream.Stream;
 
 /// Certificates that have expired, will soon, or are not valid yet.
 public final class CertificateExpiryDetector implements Detector {
+    private static final Pattern COMPLAINT = Pattern.compile("certificate has expired");
     private static final String RENEW = "`renew certificates`. etcd needs no restart.";
 
     public static final Code EXPIRED = new Code(
@@ -78,11 +78,9 @@ public final class CertificateExpiryDetector implements Detector {
                 found.add(notYetValidFinding(member, early));
             }
             if (!soon.isEmpty()) {
-                found.add(EXPIRING.on(
-                                member.host(),
-                                "On " + member.host() + ", " + listNames(soon) + " will expire on "
-                                        + Utc.day(earliestExpiry(soon)) + ".")
-                        .curedBy(adviseRenewal(member, soon)));
+                var summary = "On " + member.host() + ", " + listNames(soon) + " will expire on "
+                        + Utc.day(earliestExpiry(soon)) + ".";
+                found.add(EXPIRING.on(member.host(), summary).curedBy(adviseRenewal(member, soon)));
             }
             MemberCertificate.listIntermediates(all).stream()
                     .filter(link -> isDue(link.until(), seen))
@@ -112,40 +110,29 @@ public final class CertificateExpiryDetector implements Detector {
         var what = expired.stream().map(MemberCertificate::name).distinct().count() > 1
                 ? "the certificates "
                 : expired.getFirst().isFile() ? "the certificate " : "";
-        return EXPIRED.on(
-                        member.host(),
-                        "On " + member.host() + ", "
-                                + (expired.stream().allMatch(MemberCertificate::isFile) ? what : "")
-                                + listNames(expired) + " expired on " + Utc.day(earliestExpiry(expired)) + ".")
+        var names = (expired.stream().allMatch(MemberCertificate::isFile) ? what : "") + listNames(expired);
+        var summary = "On " + member.host() + ", " + names + " expired on " + Utc.day(earliestExpiry(expired)) + ".";
+        var impact = member.isServing()
+                ? "Open connections go on, and new ones fail. Do not restart etcd before the renewal."
+                : "New connections fail. That harms no data, and needs no replacement or recovery.";
+        return EXPIRED.on(member.host(), summary)
                 .as(!matters ? Severity.NOTE : member.isServing() ? Severity.WARNING : Severity.CRITICAL)
-                .shownBy(findExpiryLog(member))
-                .meaning(
-                        !matters
-                                ? "etcd does not need it. Scripts that use it fail."
-                                : member.isServing()
-                                        ? "Open connections go on, and new ones fail. Do not restart etcd before the"
-                                                + " renewal."
-                                        : "New connections fail. That harms no data, and needs no replacement or"
-                                                + " recovery.")
+                .shownBy(member.logEvidence(COMPLAINT))
+                .meaning(matters ? impact : "etcd does not need it. Scripts that use it fail.")
                 .curedBy(adviseRenewal(member, expired));
     }
 
     private static Finding notYetValidFinding(ObservedMember member, List<MemberCertificate> early) {
-        return EARLY.on(
-                        member.host(),
-                        "On " + member.host() + ", " + listNames(early) + " will not be valid before "
-                                + Utc.day(early.getFirst().facts().from()) + ".")
+        var summary = "On " + member.host() + ", " + listNames(early) + " will not be valid before "
+                + Utc.day(early.getFirst().facts().from()) + ".";
+        return EARLY.on(member.host(), summary)
                 .as(member.isServing() ? Severity.WARNING : Severity.CRITICAL)
-                .shownBy(findExpiryLog(member))
+                .shownBy(member.logEvidence(COMPLAINT))
                 .meaning("New connections fail until then. That harms no data.")
                 .curedBy(new Cure.ByHand(
                         "Check the clock on " + member.host() + ". If it is right, the signer's clock was wrong: have"
                                 + " the certificate signed again.",
                         "timedatectl"));
-    }
-
-    private static List<Clue> findExpiryLog(ObservedMember member) {
-        return ObservedMember.lastAsEvidence(member.searchLog(Pattern.compile("certificate has expired")));
     }
 
     private static List<Cure> adviseRenewal(ObservedMember member, List<MemberCertificate> old) {
@@ -170,15 +157,12 @@ public final class CertificateExpiryDetector implements Detector {
         var host = member.host();
         var issuer = old.getFirst().chain().map(CertificateChain::issuer).orElse("");
         if (member.unit().isPresent() && Distribution.signing(issuer).isEmpty()) {
-            return new Cure.Command(
-                    member.unit()
-                                    .map(TlsFiles::new)
-                                    .flatMap(TlsFiles::kubeadmFolder)
-                                    .isPresent()
+            var words =
+                    member.hasUnit(unit -> new TlsFiles(unit).kubeadmFolder().isPresent())
                             ? "Renew etcd's certificates with kubeadm, one node at a time."
                             : "Renew them with your `renew-command`, or with new files that you have put beside the"
-                                    + " old ones.",
-                    BotCommand.RENEW_CERTIFICATES);
+                                    + " old ones.";
+            return new Cure.Command(words, BotCommand.RENEW_CERTIFICATES);
         }
         if (issuer.equals("CN=etcd-ca")) {
             var lines = new ArrayList<String>();
@@ -189,6 +173,7 @@ public final class CertificateExpiryDetector implements Detector {
                             + " restart. The last line shows what else of Kubernetes is due.",
                     lines);
         }
+        var commands = old.stream().flatMap(used -> used.inspectCommand().stream());
         return Distribution.signing(issuer)
                 .map(owner -> new Cure.ByHand(
                         owner.word() + " manages etcd's certificates. Rotate them on " + host + " as its manual says."))
@@ -196,45 +181,34 @@ public final class CertificateExpiryDetector implements Detector {
                         "Have the same CA sign a new certificate for the same names and usages, and put it and its key"
                                 + " in place on " + host
                                 + ". etcd needs no restart. To see the old names and usages, in a root shell there:",
-                        old.stream()
-                                .flatMap(used -> used.inspectCommand().stream())
-                                .distinct()
-                                .toList()));
+                        commands.distinct().toList()));
     }
 
     /// If the bot's certificate has expired and a member still answers, then only until the next full handshake.
     private static List<Finding> detectBotExpiry(ClusterState seen) {
-        var own = BotCertificateDetector.findCredentials(seen);
-        var identity = own.identity()
-                .flatMap(mine -> mine.certificate()
-                        .content()
-                        .map(CertificateChain::until)
-                        .filter(until -> expiresSoon(until, seen)
-                                || (until.isBefore(seen.at())
-                                        && !seen.answered().isEmpty()))
-                        .map(until -> EXPIRING.at(
-                                        new Subject.Bot(),
-                                        "My own certificate "
-                                                + mine.certificate().path()
-                                                + describeExpiry(until, seen))
-                                .curedBy(BotCertificateRenewal.advise(mine, seen))));
+        var identity = BotCertificateDetector.findCredentials(seen).identity().flatMap(mine -> {
+            var name = "My own certificate " + mine.certificate().path();
+            var expiry = mine.certificate().content().map(CertificateChain::until);
+            return expiry.filter(until -> expiresSoon(until, seen)
+                            || (until.isBefore(seen.at()) && !seen.answered().isEmpty()))
+                    .map(until -> EXPIRING.at(new Subject.Bot(), name + describeExpiry(until, seen))
+                            .curedBy(BotCertificateRenewal.advise(mine, seen)));
+        });
         var authority = CertificateExpiry.findBotCa(seen)
                 .filter(ca -> isDue(ca.notAfter(), seen))
-                .map(ca -> EXPIRING.at(
-                                new Subject.Bot(),
-                                "The authority in my file " + ca.name() + describeExpiry(ca.notAfter(), seen))
+                .map(ca -> "The authority in my file " + ca.name() + describeExpiry(ca.notAfter(), seen))
+                .map(summary -> EXPIRING.at(new Subject.Bot(), summary)
                         .curedBy(new Cure.ByHand("Renew the cluster's CA on the members, and copy it to that file.")));
         return Stream.concat(identity.stream(), authority.stream()).toList();
     }
 
     private static Finding intermediateFinding(ObservedMember member, CertificateChain link) {
         var seen = member.seen();
-        return (link.until().isBefore(seen.at()) ? EXPIRED : EXPIRING)
-                .on(
-                        member.host(),
-                        "On " + member.host() + ", the intermediate authority " + Formats.printable(link.subject())
-                                + describeExpiry(link.until(), seen))
-                .as(link.until().isBefore(seen.at()) ? Severity.WARNING : Severity.NOTE)
+        var isExpired = link.until().isBefore(seen.at());
+        var name = "On " + member.host() + ", the intermediate authority " + Formats.printable(link.subject());
+        return (isExpired ? EXPIRED : EXPIRING)
+                .on(member.host(), name + describeExpiry(link.until(), seen))
+                .as(isExpired ? Severity.WARNING : Severity.NOTE)
                 .meaning("Every certificate that it has signed ends with it.")
                 .curedBy(new Cure.ByHand("Have it signed again, and put it behind the member's own certificate in the"
                         + " same file. etcd needs no restart."));

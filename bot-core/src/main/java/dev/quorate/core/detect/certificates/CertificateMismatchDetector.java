@@ -92,14 +92,12 @@ public final class CertificateMismatchDetector implements Detector {
     }
 
     private static Finding addPeerImpact(Finding found, ObservedMember member) {
-        return found.shownBy(ObservedMember.lastAsEvidence(member.searchLog(COMPLAINT)))
+        var impact = member.isServing()
+                ? "Open connections between the members go on, and new ones fail. Do not restart a member now."
+                : "It cannot talk to the other members. A new member with the same files would fail too.";
+        return found.shownBy(member.logEvidence(COMPLAINT))
                 .as(member.isServing() ? Severity.WARNING : Severity.CRITICAL)
-                .meaning(
-                        member.isServing()
-                                ? "Open connections between the members go on, and new ones fail. Do not restart a"
-                                        + " member now."
-                                : "It cannot talk to the other members. A new member with the same files would fail"
-                                        + " too.");
+                .meaning(impact);
     }
 
     private static Optional<Finding> checkPeerNames(ObservedMember member) {
@@ -137,15 +135,8 @@ public final class CertificateMismatchDetector implements Detector {
         var theirs = MemberCertificate.find(witness, Role.PEER_CA).orElseThrow().name() + " of " + witness.host();
         if (others.stream().noneMatch(other -> trustsPeer(other, member).orElse(true))) {
             return MemberCertificate.find(member, Role.PEER)
-                    .map(peer -> AUTHORITY
-                            .on(
-                                    member.host(),
-                                    describe(member, peer) + " is not signed by the CA that the other members trust.")
-                            .shownBy(Clue.read(
-                                    member.seen().at(),
-                                    "Its issuer is " + printableIssuer(peer) + ", and " + theirs
-                                            + " has not signed it."))
-                            .curedBy(adviseReissue(member, peer, "for " + member.host())));
+                    .map(peer -> wrongCaFinding(
+                            member, peer, "the other members trust", ", and " + theirs + " has not signed it."));
         }
         if (others.stream().noneMatch(other -> trustsPeer(member, other).orElse(true))) {
             return MemberCertificate.find(member, Role.PEER_CA)
@@ -155,6 +146,14 @@ public final class CertificateMismatchDetector implements Detector {
                                     + ". Then restart etcd there: it reads a CA only at its start.")));
         }
         return Optional.empty();
+    }
+
+    private static Finding wrongCaFinding(
+            ObservedMember member, MemberCertificate used, String whichCa, String ending) {
+        return AUTHORITY
+                .on(member.host(), describe(member, used) + " is not signed by the CA that " + whichCa + ".")
+                .shownBy(Clue.read(member.seen().at(), "Its issuer is " + printableIssuer(used) + ending))
+                .curedBy(adviseReissue(member, used, "for " + member.host()));
     }
 
     /// Whether the CA file of one member has signed the peer certificate of another; empty if one was not read.
@@ -201,22 +200,20 @@ public final class CertificateMismatchDetector implements Detector {
         var rejection = Pattern.compile(
                 "rejected connection.*" + Pattern.quote(member.host().value()) + "\\]?:");
         var peer = MemberCertificate.find(member, Role.PEER);
-        return Optional.of(REFUSED.on(
-                        member.host(),
-                        "The other members refuse the certificate of " + member.host()
-                                + peer.map(file -> ", " + file.name()).orElse("") + ".")
+        var summary = "The other members refuse the certificate of " + member.host()
+                + peer.map(file -> ", " + file.name()).orElse("") + ".";
+        var words = isStranger
+                ? "Have a certificate signed that names the address " + member.host()
+                        + ", or let DNS resolve that address to a name that it has."
+                : "Their logs give the reason after \"rejected connection\". Compare the certificate with their"
+                        + " --peer-cert-allowed-cn and --peer-crl-file, and with the address from which it calls.";
+        return Optional.of(REFUSED.on(member.host(), summary)
                 .shownBy(member.others().stream()
-                        .flatMap(other -> ObservedMember.lastAsEvidence(other.searchLog(rejection)).stream())
+                        .flatMap(other -> other.logEvidence(rejection).stream())
                         .limit(1)
                         .toList())
                 .curedBy(new Cure.ByHand(
-                        isStranger
-                                ? "Have a certificate signed that names the address " + member.host()
-                                        + ", or let DNS resolve that address to a name that it has."
-                                : "Their logs give the reason after \"rejected connection\". Compare the certificate"
-                                        + " with their --peer-cert-allowed-cn and --peer-crl-file, and with the address"
-                                        + " from which it calls.",
-                        peer.map(MemberCertificate::inspectCommand).orElse(List.of()))));
+                        words, peer.map(MemberCertificate::inspectCommand).orElse(List.of()))));
     }
 
     /// etcd's JSON gateway dials etcd itself, and shows the server's certificate as a client.
@@ -251,13 +248,7 @@ public final class CertificateMismatchDetector implements Detector {
         var othersFit = member.others().stream().anyMatch(ObservedMember::isAnswering);
         Optional<Finding> found = Optional.empty();
         if (ca.isPresent() && !tls.shown().isSignedBy(ca.get())) {
-            found = Optional.of(AUTHORITY
-                            .on(
-                                    member.host(),
-                                    describe(member, server)
-                                            + " is not signed by the CA that has signed those of the other members.")
-                            .shownBy(Clue.read(member.seen().at(), "Its issuer is " + printableIssuer(server) + "."))
-                            .curedBy(adviseReissue(member, server, "for " + member.host())))
+            found = Optional.of(wrongCaFinding(member, server, "has signed those of the other members", "."))
                     .filter(_ -> othersFit);
         } else if (!tls.shown().isFor(tls.dialed())) {
             found = Optional.of(wrongNamesFinding(member, server, tls.dialed())
@@ -266,14 +257,14 @@ public final class CertificateMismatchDetector implements Detector {
         } else if (!tls.shown().servesServer()) {
             found = Optional.of(missingUsageFinding(member, server, "serverAuth"));
         } else if (tls.refusesUs() && othersFit) {
+            var caFile = MemberCertificate.find(member, Role.CLIENT_CA)
+                    .map(MemberCertificate::name)
+                    .orElse("the --trusted-ca-file");
             found = Optional.of(AUTHORITY
                     .on(member.host(), member.host() + " refuses my certificate, which the other members take.")
-                    .shownBy(ObservedMember.lastAsEvidence(member.searchLog(COMPLAINT)))
-                    .curedBy(new Cure.ByHand("Compare "
-                            + MemberCertificate.find(member, Role.CLIENT_CA)
-                                    .map(MemberCertificate::name)
-                                    .orElse("the --trusted-ca-file")
-                            + " on " + member.host() + " with that of the others, and check its clock. etcd reads a CA"
+                    .shownBy(member.logEvidence(COMPLAINT))
+                    .curedBy(new Cure.ByHand("Compare " + caFile + " on " + member.host()
+                            + " with that of the others, and check its clock. etcd reads a CA"
                             + " only at its start.")));
         }
         return found.map(one -> one.meaning("Clients like me cannot connect there. The member itself may be well."));

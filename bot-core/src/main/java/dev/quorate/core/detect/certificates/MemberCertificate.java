@@ -2,6 +2,7 @@ package dev.quorate.core.detect.certificates;
 
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
@@ -34,10 +35,8 @@ public record MemberCertificate(Role role, String name, boolean isFile, Symptoms
                 .facts(member.host())
                 .flatMap(facts -> facts.symptoms().certificate())
                 .ifPresent(file -> found.put(Role.PEER, new MemberCertificate(Role.PEER, file.path(), true, file)));
-        member.inspection()
-                .ifPresent(exam -> exam.certificates()
-                        .forEach(
-                                (role, file) -> found.put(role, new MemberCertificate(role, file.path(), true, file))));
+        var files = member.inspection().map(HostExam::certificates).orElse(Map.of());
+        files.forEach((role, file) -> found.put(role, new MemberCertificate(role, file.path(), true, file)));
         if (found.isEmpty()) {
             return found;
         }
@@ -67,15 +66,13 @@ public record MemberCertificate(Role role, String name, boolean isFile, Symptoms
         var signed = Optional.ofNullable(found.get(leaf)).stream()
                 .flatMap(used -> used.chain().stream())
                 .toList();
-        found.computeIfPresent(
-                authority,
-                (_, ca) -> ca.chain()
-                        .filter(bundle -> bundle.all().size() > 1)
-                        .map(bundle -> bundle.reliedOnBy(signed))
-                        .map(one -> new Symptoms.Certificate(
-                                ca.name(), one.from(), one.until(), ca.facts().names(), ca.chain()))
-                        .map(facts -> new MemberCertificate(authority, ca.name(), true, facts))
-                        .orElse(ca));
+        var ca = found.get(authority);
+        if (ca != null && ca.chain().filter(bundle -> bundle.all().size() > 1).isPresent()) {
+            var signer = ca.chain().orElseThrow().reliedOnBy(signed);
+            var facts = new Symptoms.Certificate(
+                    ca.name(), signer.from(), signer.until(), ca.facts().names(), ca.chain());
+            found.put(authority, new MemberCertificate(authority, ca.name(), true, facts));
+        }
     }
 
     /// Returns the intermediate authorities that come with these certificates.

@@ -42,13 +42,11 @@ public final class StaleCertificateDetector implements Detector {
         var allServe = ObservedMember.all(seen).stream().allMatch(ObservedMember::isServing);
         // Where that keeps a member out, its finding has the order of the restarts.
         var isKnown = !new UnreadCaDetector().in(seen).isEmpty();
+        var severity = allServe || isKnown ? Severity.NOTE : Severity.WARNING;
         return ObservedMember.all(seen).stream()
-                .flatMap(member -> describeUnreadCa(member)
-                        .or(() -> describeStaleLeaf(member))
-                        .map(why -> toFinding(member, why)
-                                .keeping(_ -> !isKnown)
-                                .as(allServe || isKnown ? Severity.NOTE : Severity.WARNING))
-                        .stream())
+                .flatMap(member -> describeUnreadCa(member).or(() -> describeStaleLeaf(member)).stream()
+                        .map(why ->
+                                toFinding(member, why).keeping(_ -> !isKnown).as(severity)))
                 .toList();
     }
 
@@ -61,16 +59,15 @@ public final class StaleCertificateDetector implements Detector {
                 .flatMap(chain -> chain.each().stream())
                 .map(CertificateChain::issuer)
                 .toList();
+        var unread = " has not read the CA that has signed the new certificate of " + host + ".";
         return ObservedMember.all(seen).stream()
                 .filter(other -> !other.host().equals(host) && !issuers.isEmpty() && hasOneAuthorityFile(other))
                 .filter(other -> other.vitals().clientPort() instanceof Contact.Tls tls
                         && !tls.authorities().isEmpty()
                         && Collections.disjoint(tls.authorities(), issuers))
                 .findFirst()
-                .map(other -> STALE.on(
-                                other.host(),
-                                "etcd on " + other.host()
-                                        + " has not read the CA that has signed the new certificate of " + host + ".")
+                .map(ObservedMember::host)
+                .map(other -> STALE.on(other, "etcd on " + other + unread)
                         .meaning("It would reject " + host + " after a restart.")
                         .curedBy(new Cure.ByHand("Put the old certificates back, and both CAs into each member's CA"
                                 + " file. Restart the members, and only then exchange their certificates.")));
@@ -80,19 +77,21 @@ public final class StaleCertificateDetector implements Detector {
     public static Optional<Finding> findReplacedCa(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> MemberCertificate.listByRole(member).values().stream()
-                        .filter(ca -> ca.isAuthority()
-                                && ca.chain()
-                                        .filter(bundle ->
-                                                findUnreadCas(member, ca).containsAll(bundle.each()))
-                                        .isPresent())
-                        .map(ca -> STALE.on(
-                                        member.host(),
-                                        "etcd on " + member.host() + " has not read the new CA in " + ca.name() + ".")
-                                .meaning(CertificateCheck.NO_NEW_AUTHORITY + ".")
-                                .curedBy(new Cure.ByHand(
-                                        "If the old CA is still valid, put it back. If you have signed it"
-                                                + " again with its own key, restart one member after the other."))))
-                .findFirst();
+                        .filter(ca -> ca.isAuthority() && isWhollyUnread(member, ca))
+                        .map(ca -> STALE.on(member.host(), describeUnread(member, ca))))
+                .findFirst()
+                .map(found -> found.meaning(CertificateCheck.NO_NEW_AUTHORITY + ".")
+                        .curedBy(new Cure.ByHand("If the old CA is still valid, put it back. If you have signed it"
+                                + " again with its own key, restart one member after the other.")));
+    }
+
+    private static boolean isWhollyUnread(ObservedMember member, MemberCertificate ca) {
+        return ca.chain().isPresent()
+                && findUnreadCas(member, ca).containsAll(ca.chain().get().each());
+    }
+
+    private static String describeUnread(ObservedMember member, MemberCertificate ca) {
+        return "etcd on " + member.host() + " has not read the new CA in " + ca.name() + ".";
     }
 
     private static boolean hasOneAuthorityFile(ObservedMember member) {
@@ -117,7 +116,7 @@ public final class StaleCertificateDetector implements Detector {
         return MemberCertificate.listByRole(member).values().stream()
                 .filter(ca -> ca.isAuthority() && !findUnreadCas(member, ca).isEmpty())
                 .findFirst()
-                .map(ca -> "etcd on " + member.host() + " has not read the new CA in " + ca.name() + ".");
+                .map(ca -> describeUnread(member, ca));
     }
 
     /// Returns the authorities in this file that the running etcd does not have.
@@ -142,16 +141,14 @@ public final class StaleCertificateDetector implements Detector {
     }
 
     private static Optional<String> describeStaleLeaf(ObservedMember member) {
-        return member.vitals().clientPort() instanceof Contact.Tls tls
-                ? MemberCertificate.find(member, Role.SERVER)
-                        .filter(file -> file.facts().until().isAfter(tls.shown().until())
-                                && file.chain()
-                                        .filter(chain -> chain.subject()
-                                                .equals(tls.shown().subject()))
-                                        .isPresent())
-                        .map(file -> file.name() + " on " + member.host() + " was renewed, but etcd still shows the"
-                                + " certificate that is valid until "
-                                + Utc.day(tls.shown().until()) + ".")
-                : Optional.empty();
+        if (!(member.vitals().clientPort() instanceof Contact.Tls tls)) {
+            return Optional.empty();
+        }
+        var shown = tls.shown();
+        return MemberCertificate.find(member, Role.SERVER)
+                .filter(file -> file.facts().until().isAfter(shown.until()))
+                .filter(file -> file.chain().map(CertificateChain::subject).equals(Optional.of(shown.subject())))
+                .map(file -> file.name() + " on " + member.host() + " was renewed, but etcd still shows the"
+                        + " certificate that is valid until " + Utc.day(shown.until()) + ".");
     }
 }

@@ -47,10 +47,8 @@ public final class UnreadCaDetector implements Detector {
 
     private static Optional<Finding> detectRejection(ObservedMember member, MemberCertificate peer) {
         var judges = member.others().stream()
-                .filter(other -> other.isRunning()
-                        && peer.chain()
-                                .filter(chain -> rejects(other, member, chain))
-                                .isPresent())
+                .filter(ObservedMember::isRunning)
+                .filter(other -> peer.chain().stream().anyMatch(chain -> rejects(other, member, chain)))
                 .sorted(Comparator.comparing(ObservedMember::isLeader))
                 .toList();
         if (judges.isEmpty()) {
@@ -58,10 +56,9 @@ public final class UnreadCaDetector implements Detector {
         }
         var names =
                 Amounts.list(judges.stream().map(ObservedMember::host).sorted().toList());
-        return Optional.of(REJECTED.on(
-                        member.host(),
-                        member.host() + " is rejected, because etcd on " + names
-                                + " has not read the new CA that signed its certificate.")
+        var summary = member.host() + " is rejected, because etcd on " + names
+                + " has not read the new CA that signed its certificate.";
+        return Optional.of(REJECTED.on(member.host(), summary)
                 .shownBy(ObservedMember.lastAsEvidence(findRejections(judges.getFirst(), member)))
                 .meaning("etcd reads a CA file only at its start. The data is not the fault, and a new member with this"
                         + " certificate would be rejected too.")
@@ -90,12 +87,12 @@ public final class UnreadCaDetector implements Detector {
     }
 
     private static boolean hasChanged(ObservedMember judge, MemberCertificate file) {
-        return judge.inspection()
-                .flatMap(exam -> exam.process()
-                        .flatMap(process -> exam.timeline()
-                                .of(file.name())
-                                .filter(read -> read.changed().isAfter(process.started()))))
-                .isPresent();
+        var process = judge.process();
+        return process.isPresent()
+                && judge.inspection()
+                        .flatMap(inspection -> inspection.timeline().of(file.name()))
+                        .filter(read -> read.changed().isAfter(process.get().started()))
+                        .isPresent();
     }
 
     private static List<Cure> adviseRestarts(

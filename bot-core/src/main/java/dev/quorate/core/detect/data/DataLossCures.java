@@ -39,28 +39,25 @@ public record DataLossCures(ObservedHost host) {
                 || copies.standing(host.address()) instanceof Copies.Unsure
                 || BesideDisk.in(host.seen(), clear).isMajority()
                 || DataComparison.of(host.seen(), clear) instanceof DataComparison.Different;
-        return isDoubtful
-                ? finding.as(Severity.CRITICAL)
-                        .meaning("The healthy members may not have all of the cluster's data. Replace nothing until"
-                                + " that is settled.")
-                        .curedBy(adviseStop("Keep etcd stopped on " + host.address() + ", and keep its files."))
-                : finding.meaning((copies.lost().isPresent()
-                                        ? "This host has nothing that the others lack"
-                                        : "The healthy members have the cluster's data")
-                                + ", so a replacement loses nothing.")
-                        .curedBy(new Cure.Command(
-                                "Replace the member. It gets its data from the others.",
-                                BotCommand.replace(host.address())));
+        if (isDoubtful) {
+            return finding.as(Severity.CRITICAL)
+                    .meaning("The healthy members may not have all of the cluster's data. Replace nothing until"
+                            + " that is settled.")
+                    .curedBy(adviseStop("Keep etcd stopped on " + host.address() + ", and keep its files."));
+        }
+        var reason = copies.lost().isPresent()
+                ? "This host has nothing that the others lack"
+                : "The healthy members have the cluster's data";
+        return finding.meaning(reason + ", so a replacement loses nothing.")
+                .curedBy(new Cure.Command(
+                        "Replace the member. It gets its data from the others.", BotCommand.replace(host.address())));
     }
 
     /// Whether a recovery or a restore is needed depends on all members, so `QuorumLoss` says that.
     private Finding addCuresWithoutQuorum(Finding finding) {
         if (host.seen().endpoints().size() > 1) {
-            return finding.meaning("This member cannot help to form a quorum. Keep etcd stopped there"
-                    + host.unit()
-                            .filter(unit -> !unit.stopped())
-                            .map(unit -> " (`" + unit.stopCommand() + "`)")
-                            .orElse("")
+            var stop = host.unit().filter(unit -> !unit.stopped()).map(unit -> " (`" + unit.stopCommand() + "`)");
+            return finding.meaning("This member cannot help to form a quorum. Keep etcd stopped there" + stop.orElse("")
                     + ", because members without data could found a new, empty cluster.");
         }
         var snapshot = host.seen().catalog().latest();
@@ -75,11 +72,11 @@ public record DataLossCures(ObservedHost host) {
 
     /// Beside a damaged log, the database may be whole and newer than every snapshot.
     private Optional<Cure> adviseSalvage(Optional<Snapshot> snapshot) {
+        long saved = snapshot.map(Snapshot::revision).orElse(1L);
         return host.data()
                 .filter(_ -> DamagedDataCause.isOnlyWalDamaged(host))
                 .flatMap(data -> data.database()
-                        .filter(stored -> stored.revision()
-                                > snapshot.map(Snapshot::revision).orElse(1L))
+                        .filter(stored -> stored.revision() > saved)
                         .map(stored -> new Cure.ByHand(
                                 "Its database can still be read and goes further, to revision " + stored.revision()
                                         + ". Copy it on " + host.address()
@@ -88,9 +85,7 @@ public record DataLossCures(ObservedHost host) {
     }
 
     private Cure adviseStop(String words) {
-        return new Cure.ByHand(
-                words,
-                host.unit().filter(unit -> !unit.stopped()).map(UnitFacts::stopCommand).stream()
-                        .toList());
+        var stop = host.unit().filter(unit -> !unit.stopped()).map(UnitFacts::stopCommand);
+        return new Cure.ByHand(words, stop.stream().toList());
     }
 }

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
@@ -65,15 +64,15 @@ public final class DataLossDetector implements Detector {
             var copies = new Copies(seen, clear);
             copies.unique().forEach(host -> found.add(hostAheadFinding(copies, host)));
             copies.lost().ifPresent(then -> found.add(lostDataFinding(copies, then)));
-            seen.hosts().stream()
-                    .map(HostView::address)
-                    .filter(host -> seen.holdsOutdatedLog(host)
-                            && clear.members().stream().anyMatch(member -> member.isAt(host)))
-                    .forEach(host ->
-                            found.add(OUTDATED.on(host, host + " holds data from before a restore and cannot rejoin.")
-                                    .curedBy(new Cure.Command(
-                                            "Give it the restored data. Its old data is set aside:",
-                                            BotCommand.replace(host)))));
+            for (var view : seen.hosts()) {
+                var host = view.address();
+                if (seen.holdsOutdatedLog(host) && clear.members().stream().anyMatch(member -> member.isAt(host))) {
+                    found.add(OUTDATED.on(host, host + " holds data from before a restore and cannot rejoin.")
+                            .curedBy(new Cure.Command(
+                                    "Give it the restored data. Its old data is set aside:",
+                                    BotCommand.replace(host))));
+                }
+            }
         }
         new KeptCopies(seen).stranded().forEach(clause -> found.add(STRANDED.inCluster("Note that " + clause + ".")));
         return found;
@@ -97,15 +96,11 @@ public final class DataLossDetector implements Detector {
         var unit = seen.unit(host).orElseThrow();
         var data = seen.data(host).orElseThrow();
         var isMember = copies.cluster().members().stream().anyMatch(member -> member.isAt(host));
+        var words = "On " + host + ", set that data aside. This deletes nothing, so you can read those writes later.";
+        var rejoin = isMember ? BotCommand.replace(host) : BotCommand.add(host, seen);
         return List.of(
-                new Cure.ByHand(
-                        "On " + host
-                                + ", set that data aside. This deletes nothing, so you can read those writes later.",
-                        unit.stopCommand(),
-                        SetAsideData.focusOn(host, unit, data).moveAside("second")),
-                new Cure.Command(
-                        "Then give the host the cluster's data.",
-                        isMember ? BotCommand.replace(host) : BotCommand.add(host, seen)));
+                SetAsideData.adviseMove(words, host, unit, data, "second"),
+                new Cure.Command("Then give the host the cluster's data.", rejoin));
     }
 
     private static Finding lostDataFinding(Copies copies, Sighting then) {
@@ -119,13 +114,10 @@ public final class DataLossDetector implements Detector {
         if (!sameId && !copies.unique().isEmpty()) {
             return finding;
         }
-        var others = new KeptCopies(copies.seen());
-        var kept = Stream.concat(
-                        snapshotsWithMore(copies).stream()
-                                .map(snapshot ->
-                                        "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")"),
-                        others.setAside().stream())
-                .toList();
+        var snapshots = snapshotsWithMore(copies).stream()
+                .map(snapshot -> "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")");
+        var setAside = new KeptCopies(copies.seen()).setAside();
+        var kept = Stream.concat(snapshots, setAside.stream()).toList();
         var where = kept.isEmpty()
                 ? "I know of no snapshot that has more."
                 : "To find the missing data, look at " + String.join(", ", kept) + ".";
@@ -157,9 +149,6 @@ public final class DataLossDetector implements Detector {
         var best = furthest.map(snapshot -> Copy.of(snapshot, seen.lineage()))
                 .orElseGet(() -> Copy.of(copies.cluster(), seen));
         var cures = copies.unique().isEmpty() ? new SetAsideData(seen).adviseIfAhead(best, restore) : restore;
-        return away.isEmpty() || cures.isEmpty()
-                ? cures
-                : List.of(new Cure.Choice(
-                        AbsentHostCures.askIfReturning(away), AbsentHostCures.adviseBringBack(away, seen), cures));
+        return away.isEmpty() || cures.isEmpty() ? cures : List.of(AbsentHostCures.adviseReturnOr(away, cures, seen));
     }
 }

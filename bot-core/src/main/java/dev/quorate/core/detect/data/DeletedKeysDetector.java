@@ -38,12 +38,12 @@ public final class DeletedKeysDetector implements Detector {
 
     private static Finding toFinding(KeyLoss loss) {
         var now = loss.history().now();
+        var before = loss.before();
+        var counts = before.keys() + " keys at revision " + before.revision() + ", " + now.keys() + " at revision "
+                + now.revision();
         return DELETED.inCluster(describeDeletion(loss) + ", " + describeHistory(loss) + ".")
                 .as(loss.isNews() ? Severity.WARNING : Severity.NOTE)
-                .shownBy(Clue.read(
-                        loss.seen().at(),
-                        loss.before().keys() + " keys at revision "
-                                + loss.before().revision() + ", " + now.keys() + " at revision " + now.revision()))
+                .shownBy(Clue.read(loss.seen().at(), counts))
                 .meaning(describeImpact(loss))
                 .curedBy(Stream.of(adviseExport(loss), adviseRestore(loss))
                         .flatMap(Optional::stream)
@@ -83,28 +83,27 @@ public final class DeletedKeysDetector implements Detector {
 
     private static Optional<Cure> adviseExport(KeyLoss loss) {
         var file = "keys-" + loss.before().revision() + ".json";
-        return Optional.<Cure>of(new Cure.ByHand(
-                        "Save the keys to a file now, with the certificates or user that your etcdctl needs. The file"
-                                + " has keys and values in base64; the second line lists the keys. Put back what you"
-                                + " need with `etcdctl put`, which needs no outage.",
-                        "(umask 077; " + loss.reading() + " --command-timeout=5m -w json > " + file + ")",
-                        loss.reading() + " --keys-only"))
-                .filter(_ -> loss.isInHistory());
+        var export = new Cure.ByHand(
+                "Save the keys to a file now, with the certificates or user that your etcdctl needs. The file"
+                        + " has keys and values in base64; the second line lists the keys. Put back what you"
+                        + " need with `etcdctl put`, which needs no outage.",
+                "(umask 077; " + loss.reading() + " --command-timeout=5m -w json > " + file + ")",
+                loss.reading() + " --keys-only");
+        return loss.isInHistory() ? Optional.of(export) : Optional.empty();
     }
 
     private static Optional<Cure> adviseRestore(KeyLoss loss) {
         return loss.snapshot().filter(_ -> loss.isAbrupt()).map(snapshot -> {
             var missed = loss.before().revision() - snapshot.revision();
-            return new Cure.Command(
-                    (loss.isInHistory() ? "Or restore" : "Restore") + " the last snapshot from before the deletion ("
-                            + snapshot.describeAge(loss.seen().at()) + ", revision " + snapshot.revision()
-                            + "). That stops the cluster, and loses all writes since the snapshot"
-                            + (missed == 0
-                                    ? "."
-                                    : ", including " + Amounts.count(missed, "revision") + " from before the deletion.")
-                            + (loss.isLikelyIn(snapshot) ? "" : " I do not know how many of the deleted keys it has."),
-                    BotCommand.restore(snapshot),
-                    Cure.Turn.INSTEAD);
+            var ending = missed == 0
+                    ? "."
+                    : ", including " + Amounts.count(missed, "revision") + " from before the deletion.";
+            var words = (loss.isInHistory() ? "Or restore" : "Restore")
+                    + " the last snapshot from before the deletion ("
+                    + snapshot.describeAge(loss.seen().at()) + ", revision " + snapshot.revision()
+                    + "). That stops the cluster, and loses all writes since the snapshot"
+                    + ending + (loss.isLikelyIn(snapshot) ? "" : " I do not know how many of the deleted keys it has.");
+            return new Cure.Command(words, BotCommand.restore(snapshot), Cure.Turn.INSTEAD);
         });
     }
 }

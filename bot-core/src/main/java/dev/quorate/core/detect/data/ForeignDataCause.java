@@ -64,15 +64,13 @@ public final class ForeignDataCause implements HostCause {
 
     /// Either history may be the one to keep. `QuorumLoss` compares them.
     private static Optional<Finding> detectForkedLog(ObservedHost host) {
+        var summary =
+                "etcd is down on " + host.address() + " because its log has another history than another member's.";
         return host.lastStart()
                 .find(CONFLICT)
                 .filter(line -> host.isMember() && DamagedDataCause.isAboutPresentFiles(line, host))
-                .map(line -> new DataLossCures(host)
-                        .addCures(FORKED.on(
-                                        host.address(),
-                                        "etcd is down on " + host.address()
-                                                + " because its log has another history than another member's.")
-                                .shownBy(line.toEvidence())));
+                .map(line -> FORKED.on(host.address(), summary).shownBy(line.toEvidence()))
+                .map(new DataLossCures(host)::addCures);
     }
 
     /// The last member list tells, and so does etcd's own complaint.
@@ -110,37 +108,32 @@ public final class ForeignDataCause implements HostCause {
 
     private static Finding otherClusterFinding(ObservedHost host, HostView.WalIdentity log, ClusterHealth.Clear clear) {
 
-        return new DataLossCures(host)
-                .addCures(OF_OTHER.on(
-                                host.address(), host.address() + " cannot join because its data is of another cluster.")
-                        .curedBy(adviseSetAside(host, clear))
-                        .shownBy(host.evidence("Its log is of cluster " + log.cluster()
-                                + ". The healthy members are cluster " + clear.id() + "."))
-                        .shownBy(host.lastStart().findEvidence(MISMATCH)));
+        var finding = OF_OTHER.on(
+                        host.address(), host.address() + " cannot join because its data is of another cluster.")
+                .curedBy(adviseSetAside(host, clear))
+                .shownBy(host.evidence("Its log is of cluster " + log.cluster() + ". The healthy members are cluster "
+                        + clear.id() + "."))
+                .shownBy(host.lastStart().findEvidence(MISMATCH));
+        return new DataLossCures(host).addCures(finding);
     }
 
     /// A plan gives up only data that the cluster is known to have too. About any other a person decides.
     private static List<Cure> adviseSetAside(ObservedHost host, ClusterHealth.Clear clear) {
-        return host
-                .unit()
-                .filter(_ -> !Stray.isCovered(host.seen(), clear, host.address()))
-                .<Cure>map(unit -> new Cure.ByHand(
-                        "Find out whose data that is. If nobody needs it on " + host.address()
-                                + ", set it aside. This deletes nothing.",
-                        unit.stopCommand(),
-                        SetAsideData.focusOn(host.address(), unit, host.data().orElseThrow())
-                                .moveAside("foreign")))
-                .stream()
-                .toList();
+        var at = host.address();
+        var unit = host.unit().orElse(null);
+        if (unit == null || Stray.isCovered(host.seen(), clear, at)) {
+            return List.of();
+        }
+        var words =
+                "Find out whose data that is. If nobody needs it on " + at + ", set it aside. This deletes nothing.";
+        return List.of(SetAsideData.adviseMove(words, at, unit, host.data().orElseThrow(), "foreign"));
     }
 
     private static Finding removedMemberFinding(ObservedHost host, HostView.WalIdentity log) {
-        var finding = OF_REMOVED
-                .on(
-                        host.address(),
-                        host.address() + " holds the data of member " + log.member()
-                                + ", which was removed from the cluster.")
-                .shownBy(host.lastStart().findEvidence(REMOVED));
+        var summary =
+                host.address() + " holds the data of member " + log.member() + ", which was removed from the cluster.";
+        var finding =
+                OF_REMOVED.on(host.address(), summary).shownBy(host.lastStart().findEvidence(REMOVED));
         if (host.isMember() || !DataLossCures.isSafeToStart(host)) {
             return new DataLossCures(host).addCures(finding);
         }
@@ -149,15 +142,12 @@ public final class ForeignDataCause implements HostCause {
     }
 
     private static List<Cure> adviseRejoin(ObservedHost host, UnitFacts unit) {
-        var focus = SetAsideData.focusOn(host.address(), unit, host.data().orElseThrow());
+        var words = "On " + host.address() + ", stop etcd and set that data aside. This deletes nothing.";
         var name = unit.memberName().matches("[\\w.-]{1,64}")
                 ? unit.memberName()
                 : host.address().value();
         return List.of(
-                new Cure.ByHand(
-                        "On " + host.address() + ", stop etcd and set that data aside. This deletes nothing.",
-                        unit.stopCommand(),
-                        focus.moveAside("removed")),
+                SetAsideData.adviseMove(words, host.address(), unit, host.data().orElseThrow(), "removed"),
                 new Cure.Command("If the host is to be a member again, add it.", BotCommand.add(name, host.address())));
     }
 }

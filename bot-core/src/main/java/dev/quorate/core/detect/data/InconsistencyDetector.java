@@ -54,6 +54,7 @@ public final class InconsistencyDetector implements Detector {
         return clear.isCorrupt() ? List.of(corruptAlarmFinding(seen, clear, comparison)) : List.of();
     }
 
+    /// The majority is not right merely by its number: a member that has more may hold acknowledged writes.
     private static Finding differenceFinding(
             ClusterState seen, ClusterHealth.Clear clear, DataComparison.Different different) {
         var odd = different.odd();
@@ -64,35 +65,30 @@ public final class InconsistencyDetector implements Detector {
                         odd.stream().map(Member::where).collect(Collectors.joining(" and "))
                                 + Amounts.plural(odd.size(), " holds", " hold") + " different data from the majority.");
         var split = SplitBrain.detect(seen);
+        var impact = clear.isCorrupt()
+                ? "etcd has raised the alarm CORRUPT and refuses all requests."
+                : "Clients get different answers from different members.";
+        var ahead = different
+                .furthest()
+                .filter(most -> odd.containsAll(most.members()))
+                .map(most -> " " + most.where() + " has more.");
         return finding.shownBy(split.map(sides -> SplitClusterDetector.describeSides(sides, seen))
                         .orElseGet(() -> different.groups().stream()
                                 .map(group -> Clue.read(seen.at(), group.words()))
                                 .toList()))
-                .meaning((clear.isCorrupt()
-                                ? "etcd has raised the alarm CORRUPT and refuses all requests."
-                                : "Clients get different answers from different members.")
-                        + different
-                                .furthest()
-                                .filter(most -> odd.containsAll(most.members()))
-                                .map(most -> " " + most.where() + " has more.")
-                                .orElse(""))
+                .meaning(impact + ahead.orElse(""))
                 .curedBy(split.map(sides -> List.of(SplitClusterDetector.askWhichToKeep(sides, seen)))
                         .orElseGet(() -> different.remedy().cures()));
     }
-
-    /// The majority is not right merely by its number: a member that has more may hold acknowledged writes.
 
     private static Finding corruptAlarmFinding(
             ClusterState seen, ClusterHealth.Clear clear, DataComparison comparison) {
         var finding = ALARM.inCluster("etcd has raised the alarm CORRUPT.")
                 .shownBy(clear.alarms().stream()
                         .filter(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)
-                        .map(alarm -> Clue.read(
-                                seen.at(),
-                                "alarm CORRUPT for "
-                                        + clear.member(alarm.member())
-                                                .map(Member::where)
-                                                .orElse("member " + alarm.member())))
+                        .map(Alarm::member)
+                        .map(id -> clear.member(id).map(Member::where).orElse("member " + id))
+                        .map(name -> Clue.read(seen.at(), "alarm CORRUPT for " + name))
                         .toList());
         return comparison instanceof DataComparison.Equal equal
                         && equal.unhashed().isEmpty()

@@ -104,13 +104,8 @@ public final class QuotaDetector implements Detector {
         var history = detectNoCompaction(fullest, pressing);
         // Freed space fills up again unless the cause goes too, and people follow the cures of the first finding.
         var lasting = history.map(Finding::cures).orElseGet(() -> List.of(adviseLargerQuota(fullest)));
-        return Stream.concat(
-                        size
-                                .map(found ->
-                                        pressing && fullest.shareOfQuota() <= LOWERED ? found.curedBy(lasting) : found)
-                                .stream(),
-                        history.stream())
-                .toList();
+        var cured = size.map(found -> pressing && fullest.shareOfQuota() <= LOWERED ? found.curedBy(lasting) : found);
+        return Stream.concat(cured.stream(), history.stream()).toList();
     }
 
     private record Database(ObservedMember member, EndpointView.Status status) {
@@ -132,12 +127,9 @@ public final class QuotaDetector implements Detector {
         }
 
         Clue toEvidence() {
+            var quota = member.vitals().quota().map(limit -> ", and its quota is " + Amounts.bytes(limit));
             return member.sampleEvidence("The database of " + member.host() + " has " + Amounts.bytes(bytes())
-                    + member.vitals()
-                            .quota()
-                            .map(quota -> ", and its quota is " + Amounts.bytes(quota))
-                            .orElse("")
-                    + ". " + Amounts.bytes(bytes() - freeBytes()) + " are in use.");
+                    + quota.orElse("") + ". " + Amounts.bytes(bytes() - freeBytes()) + " are in use.");
         }
     }
 
@@ -161,17 +153,14 @@ public final class QuotaDetector implements Detector {
         }
         var cannotBeSpared = member.health() instanceof ClusterHealth.Clear clear
                 && clear.quorum().failureTolerance() < 1;
-        member.unit()
-                .filter(_ -> cannotBeSpared)
-                .ifPresentOrElse(
-                        unit -> cures.addAll(List.of(
-                                new Cure.ByHand(
-                                        "No member can be spared, so reads fail too until " + at
-                                                + " is back. Stop etcd on " + at + ".",
-                                        unit.stopCommand()),
-                                new Cure.Command("Then start it with the larger quota.", BotCommand.start(at)))),
-                        () -> cures.add(new Cure.Command(
-                                "Restart the member, so that it reads the larger quota.", BotCommand.restart(at))));
+        if (cannotBeSpared && member.unit().isPresent()) {
+            var words = "No member can be spared, so reads fail too until " + at + " is back. Stop etcd on " + at + ".";
+            cures.add(new Cure.ByHand(words, member.unit().get().stopCommand()));
+            cures.add(new Cure.Command("Then start it with the larger quota.", BotCommand.start(at)));
+        } else {
+            cures.add(
+                    new Cure.Command("Restart the member, so that it reads the larger quota.", BotCommand.restart(at)));
+        }
         return cures;
     }
 
@@ -214,21 +203,19 @@ public final class QuotaDetector implements Detector {
         if (never ? kept <= keys.get() : kubernetes || kept < LONG_HISTORY * keys.get()) {
             return Optional.empty();
         }
+        var summary = never
+                ? "The history of the keys was never compacted."
+                : "The history of the keys was last compacted " + Formats.thousands(kept) + " revisions ago.";
+        var advice = kubernetes
+                ? "kube-apiserver should compact every 5 minutes. See that its --etcd-compaction-interval is not 0."
+                : CompactionAdvice.adviseAutoCompaction(member);
         return Optional.of(UNCOMPACTED
-                .inCluster(
-                        never
-                                ? "The history of the keys was never compacted."
-                                : "The history of the keys was last compacted " + Formats.thousands(kept)
-                                        + " revisions ago.")
+                .inCluster(summary)
                 .as(pressing ? Severity.WARNING : Severity.NOTE)
                 .shownBy(member.sampleEvidence("etcd keeps " + Formats.thousands(kept) + " revisions of "
                         + Formats.thousands(keys.get()) + Amounts.plural(keys.get(), " key.", " keys.")))
                 .meaning("Without auto-compaction every write stays in the database, until it reaches its quota.")
-                .curedBy(new Cure.ByHand(
-                        kubernetes
-                                ? "kube-apiserver should compact every 5 minutes. See that its"
-                                        + " --etcd-compaction-interval is not 0."
-                                : CompactionAdvice.adviseAutoCompaction(member))));
+                .curedBy(new Cure.ByHand(advice)));
     }
 
     private static Cure adviseLargerQuota(Database fullest) {

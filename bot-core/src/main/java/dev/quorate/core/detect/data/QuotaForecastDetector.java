@@ -83,11 +83,11 @@ public final class QuotaForecastDetector implements Detector {
             slowest = Math.min(
                     slowest, (to.dbBytes() - from.dbBytes()) / (double) Math.max(1, to.second() - from.second()));
         }
-        return slowest <= 0
-                ? Optional.empty()
-                : Optional.of(new Trend(
-                        member, points.getFirst(), points.getLast(), quota.get(), Duration.ofSeconds((long)
-                                (Math.max(0, quota.get() - size.get()) / slowest))));
+        if (slowest <= 0) {
+            return Optional.empty();
+        }
+        var left = Duration.ofSeconds((long) (Math.max(0, quota.get() - size.get()) / slowest));
+        return Optional.of(new Trend(member, points.getFirst(), points.getLast(), quota.get(), left));
     }
 
     private static List<Past.Point> pointsSinceShrink(List<Past.Point> points) {
@@ -102,16 +102,15 @@ public final class QuotaForecastDetector implements Detector {
         var history = Duration.between(trend.first().at(), trend.last().at());
         var presses = trend.left().compareTo(WORTH_A_WARNING) <= 0
                 && trend.left().compareTo(history.multipliedBy(TIMES_THE_HISTORY)) <= 0;
+        var growth = "The database of " + trend.member().host() + " grew from "
+                + Amounts.bytes(trend.first().dbBytes()) + " to "
+                + Amounts.bytes(trend.last().dbBytes()) + " in " + Amounts.roughly(history)
+                + ". Its quota is "
+                + Amounts.bytes(trend.quota()) + ".";
         return SOON.inCluster("At this rate the quota is reached in "
                         + Amounts.roughly(Collections.max(List.of(trend.left(), Duration.ofMinutes(2)))) + ".")
                 .as(presses ? Severity.WARNING : Severity.NOTE)
-                .shownBy(Clue.read(
-                        trend.last().at(),
-                        "The database of " + trend.member().host() + " grew from "
-                                + Amounts.bytes(trend.first().dbBytes()) + " to "
-                                + Amounts.bytes(trend.last().dbBytes()) + " in " + Amounts.roughly(history)
-                                + ". Its quota is "
-                                + Amounts.bytes(trend.quota()) + "."))
+                .shownBy(Clue.read(trend.last().at(), growth))
                 .meaning("At the quota etcd refuses all writes.")
                 .curedBy(new Cure.Command("See what fills it.", BotCommand.SPACE));
     }

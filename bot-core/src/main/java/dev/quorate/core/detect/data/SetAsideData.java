@@ -26,19 +26,24 @@ public record SetAsideData(ClusterState seen) {
         var ahead = candidates()
                 .filter(aside -> Copy.of(aside, seen.lineage()).isAheadOf(best))
                 .toList();
-        return Copy.furthestFirst(ahead, aside -> Optional.of(Copy.of(aside, seen.lineage()))).stream()
-                .flatMap(
-                        aside -> seen
-                                .unit(aside.host())
-                                .filter(unit -> !unit.masked())
-                                .map(unit -> adviseRecovery(aside, unit))
-                                .stream())
-                .findFirst()
-                .orElse(usual);
+        for (var aside : Copy.furthestFirst(ahead, aside -> Optional.of(Copy.of(aside, seen.lineage())))) {
+            var unit = seen.unit(aside.host()).orElse(null);
+            if (unit != null && !unit.masked()) {
+                return adviseRecovery(aside, unit);
+            }
+        }
+        return usual;
+    }
+
+    /// Returns the work by hand that stops etcd and moves its data to a directory with this label.
+    public static Cure adviseMove(
+            String words, Address host, HostView.UnitFacts unit, HostView.DataDirectory data, String label) {
+        return new Cure.ByHand(
+                words, unit.stopCommand(), focusOn(host, unit, data).moveAside(label));
     }
 
     /// Returns what has the commands that set a member's data aside, and that put it back.
-    public static HostFocus focusOn(Address host, HostView.UnitFacts unit, HostView.DataDirectory data) {
+    private static HostFocus focusOn(Address host, HostView.UnitFacts unit, HostView.DataDirectory data) {
         return new HostFocus(host, unit.name(), data.path(), unit.walDirectory().orElse(""));
     }
 
@@ -66,15 +71,12 @@ public record SetAsideData(ClusterState seen) {
             lines.add(focus.moveAside("older"));
         }
         lines.add(focus.moveBackCommand(suffixOf(aside)));
+        var putBack = aside.path() + " on " + host + " has revision " + aside.revision()
+                + ", more than any member or snapshot. Put it back there, and do not start etcd. This deletes nothing.";
+        var recover = new RebuildSource(seen).recoverCommand(host);
         return List.of(
-                new Cure.ByHand(
-                        aside.path() + " on " + host + " has revision " + aside.revision()
-                                + ", more than any member or snapshot. Put it back there, and do not start etcd. This"
-                                + " deletes nothing.",
-                        lines),
-                new Cure.Command(
-                        "Then rebuild the cluster from it. Writes that it lacks will be lost.",
-                        new RebuildSource(seen).recoverCommand(host)));
+                new Cure.ByHand(putBack, lines),
+                new Cure.Command("Then rebuild the cluster from it. Writes that it lacks will be lost.", recover));
     }
 
     private static String suffixOf(AsideCopy aside) {

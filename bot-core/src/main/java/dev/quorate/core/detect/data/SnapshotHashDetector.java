@@ -43,10 +43,7 @@ public final class SnapshotHashDetector implements Detector {
         }
         return seen.catalog().all().stream()
                 .filter(one -> one.provenance().cluster().equals(Optional.of(clear.id())))
-                .filter(one -> one.provenance()
-                        .agreement()
-                        .filter(SnapshotHashDetector::isConclusive)
-                        .isPresent())
+                .filter(one -> one.provenance().agreement().stream().anyMatch(SnapshotHashDetector::isConclusive))
                 .findFirst()
                 .flatMap(one -> toFinding(one, seen, clear))
                 .stream()
@@ -72,14 +69,13 @@ public final class SnapshotHashDetector implements Detector {
                         "The data of " + odd.stream().map(Member::where).collect(Collectors.joining(" and "))
                                 + " differed from the majority's when I took a snapshot.")
                 : CODE.inCluster("The members' data differed when I took a snapshot, and no majority agreed.");
-        return Optional.of(found.shownBy(Clue.read(
-                        snapshot.at(),
-                        snapshot.fileName() + ": " + agreement.agreeing() + " of " + agreement.voters()
-                                + " voters had the same hash"))
-                .meaning("Clients may get different answers from different members. "
-                        + (agreement.isMajority()
-                                ? "The snapshot has the majority's data."
-                                : "The snapshot may hold the wrong data."))
+        var evidence = snapshot.fileName() + ": " + agreement.agreeing() + " of " + agreement.voters()
+                + " voters had the same hash";
+        var trust = agreement.isMajority()
+                ? "The snapshot has the majority's data."
+                : "The snapshot may hold the wrong data.";
+        return Optional.of(found.shownBy(Clue.read(snapshot.at(), evidence))
+                .meaning("Clients may get different answers from different members. " + trust)
                 .curedBy(new Cure.Command("Have the data compared again, to find the cure:", BotCommand.DIAGNOSE)));
     }
 

@@ -57,14 +57,11 @@ public final class SplitClusterDetector implements Detector {
 
     private static Finding loneMemberFinding(Stray stray, SplitBrain split, ClusterState seen) {
         var at = stray.host();
+        var clusters = at + " lists only itself, in cluster "
+                + stray.view().status().clusterId() + ". The others have a quorum in cluster "
+                + stray.health().id() + ".";
         var finding = ALONE.on(at, at + " runs a cluster of its own, and the others miss it.")
-                .shownBy(
-                        Clue.read(
-                                seen.at(),
-                                at + " lists only itself, in cluster "
-                                        + stray.view().status().clusterId() + ". The others have a quorum in cluster "
-                                        + stray.health().id() + "."),
-                        Clue.read(seen.at(), stray.words()));
+                .shownBy(Clue.read(seen.at(), clusters), Clue.read(seen.at(), stray.words()));
         var meaning = (stray.isForced()
                         ? "It was started with force-new-cluster."
                         : "A snapshot was restored there alone, or it began anew without its data.")
@@ -84,11 +81,10 @@ public final class SplitClusterDetector implements Detector {
         var decide = stray.isAhead()
                 || stray.isOnRecord()
                 || new Copies(stray.rest(), stray.health()).lost().isPresent();
-        return finding.meaning(meaning
-                        + (decide
-                                ? " Its data may be the one to keep, so I will not replace it."
-                                : " Either side may have writes that the other lacks."))
-                .curedBy(askWhichToKeep(split, seen));
+        var ending = decide
+                ? " Its data may be the one to keep, so I will not replace it."
+                : " Either side may have writes that the other lacks.";
+        return finding.meaning(meaning + ending).curedBy(askWhichToKeep(split, seen));
     }
 
     private static Finding splitFinding(SplitBrain split, ClusterState seen) {
@@ -131,37 +127,31 @@ public final class SplitClusterDetector implements Detector {
 
     /// Suggests the furthest side. A higher revision does not make its data the right one, so people must answer.
     static Cure askWhichToKeep(SplitBrain split, ClusterState seen) {
-        var resort = new RebuildSource(seen);
+        var source = new RebuildSource(seen);
         var first = split.sidesWorthKeeping().getFirst();
         var others = split.sidesWorthKeeping().stream()
                 .skip(1)
                 .<Cure>map(side -> new Cure.Command(
                         "You can keep the data of " + side.joinHosts() + " instead.",
-                        resort.recoverCommand(side.source())))
+                        source.recoverCommand(side.source())))
                 .toList();
-        return new Cure.Choice(
-                (split.sides().stream().anyMatch(SplitBrain.Side::isServing)
-                                ? "To see a side's keys, run `etcdctl get '' --prefix --keys-only` on its host.\n"
-                                : "")
-                        + "Do you want to keep the data of " + first.joinHosts() + "?",
-                List.of(new Cure.Command(
-                        "I back up every side, and rebuild the cluster from that one.",
-                        resort.recoverCommand(first.source()))),
-                others.isEmpty()
-                        ? List.of(new Cure.ByHand(
-                                "I see no data on any other side. Delete nothing, and look for a snapshot."))
-                        : others);
+        var hint = split.sides().stream().anyMatch(SplitBrain.Side::isServing)
+                ? "To see a side's keys, run `etcdctl get '' --prefix --keys-only` on its host.\n"
+                : "";
+        var keep = new Cure.Command(
+                "I back up every side, and rebuild the cluster from that one.", source.recoverCommand(first.source()));
+        var nothingElse = new Cure.ByHand("I see no data on any other side. Delete nothing, and look for a snapshot.");
+        var question = hint + "Do you want to keep the data of " + first.joinHosts() + "?";
+        return new Cure.Choice(question, List.of(keep), others.isEmpty() ? List.of(nothingElse) : others);
     }
 
     private static Cure adviseStop(List<EndpointView.Answered> side, ClusterState seen) {
-        return new Cure.ByHand(
-                "Stop etcd on " + listHosts(side) + ", and delete nothing. Then ask " + BotCommand.DIAGNOSE
-                        + ": I compare the data.",
-                side.stream()
-                        .flatMap(view -> seen.unit(view.endpoint().address()).stream())
-                        .map(HostView.UnitFacts::stopCommand)
-                        .distinct()
-                        .toList());
+        var stops = side.stream()
+                .flatMap(view -> seen.unit(view.endpoint().address()).stream())
+                .map(HostView.UnitFacts::stopCommand);
+        var words = "Stop etcd on " + listHosts(side) + ", and delete nothing. Then ask " + BotCommand.DIAGNOSE
+                + ": I compare the data.";
+        return new Cure.ByHand(words, stops.distinct().toList());
     }
 
     private static String listHosts(List<EndpointView.Answered> side) {

@@ -64,10 +64,12 @@ public final class WipedDataCause implements HostCause {
                 .map(new DataLossCures(host)::addCures);
     }
 
-    private static Optional<String> findSetAsideName(DataDirectory data) {
-        return data.entries().stream()
+    private static String describeEmpty(DataDirectory data) {
+        var setAside = data.entries().stream()
                 .filter(name -> name.matches("member[._-][\\w.-]{1,100}"))
-                .reduce((_, later) -> later);
+                .reduce((_, later) -> later)
+                .map(name -> " Somebody has set " + name + " aside there.");
+        return data.path() + (data.exists() ? " holds no write-ahead log." : " does not exist.") + setAside.orElse("");
     }
 
     /// A log whose first bytes are damaged tells no identity either, but its files are there.
@@ -77,11 +79,7 @@ public final class WipedDataCause implements HostCause {
                 .filter(data -> !data.tellsWhoItIs() && !hasLogFiles && !host.isHeldByPlan() && !mayUseOtherFiles(host))
                 .map(data -> WIPED.on(
                                 host.address(), "etcd is down on " + host.address() + " because its data is gone.")
-                        .shownBy(host.evidence(data.path()
-                                + (data.exists() ? " holds no write-ahead log." : " does not exist.")
-                                + findSetAsideName(data)
-                                        .map(name -> " Somebody has set " + name + " aside there.")
-                                        .orElse("")))
+                        .shownBy(host.evidence(describeEmpty(data)))
                         .shownBy(host.lastStart().findEvidence(REFUSED)));
     }
 
@@ -94,17 +92,14 @@ public final class WipedDataCause implements HostCause {
     }
 
     private static Optional<Finding> detectShortLog(ObservedHost host) {
+        var at = host.address();
+        var down = "etcd is down on " + at + " because its data is ";
         return host.lastStart()
                 .find(FORGOT)
                 .filter(line -> DamagedDataCause.isAboutPresentFiles(line, host))
                 .map(line -> (Long.parseLong(line.group(1)) <= FOUNDING_ENTRIES
-                                ? WIPED.on(
-                                        host.address(),
-                                        "etcd is down on " + host.address()
-                                                + " because its data is gone: it began anew with an empty log.")
-                                : OLDER.on(
-                                        host.address(),
-                                        "etcd is down on " + host.address() + " because its data is an older copy."))
+                                ? WIPED.on(at, down + "gone: it began anew with an empty log.")
+                                : OLDER.on(at, down + "an older copy."))
                         .shownBy(line.toEvidence()));
     }
 
@@ -114,17 +109,13 @@ public final class WipedDataCause implements HostCause {
         var at = host.address();
         var data = Copy.on(at, host.seen()).map(copy -> host.evidence("Its data has " + copy.words() + ".")).stream()
                 .toList();
+        var empty = "The data of " + at + " is gone: etcd began anew there with an empty log.";
+        var copied = "The data of " + at + " is a copy, and may lack writes that the member has acknowledged.";
         return host.findDataDefect()
                 .filter(_ -> host.compareData().filter(Copies::isUnique).isEmpty())
                 .flatMap(defect -> switch (defect) {
-                    case EMPTY ->
-                        Optional.of(WIPED.on(
-                                at, "The data of " + at + " is gone: etcd began anew there with an empty log."));
-                    case COPIED ->
-                        Optional.of(OLDER.on(
-                                at,
-                                "The data of " + at
-                                        + " is a copy, and may lack writes that the member has acknowledged."));
+                    case EMPTY -> Optional.of(WIPED.on(at, empty));
+                    case COPIED -> Optional.of(OLDER.on(at, copied));
                     case REMOVED -> Optional.empty();
                 })
                 .map(finding -> finding.shownBy(data).shownBy(host.lastStart().findEvidence(ForeignDataCause.REMOVED)));

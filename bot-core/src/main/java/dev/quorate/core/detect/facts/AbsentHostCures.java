@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,26 +26,28 @@ public final class AbsentHostCures {
         return Amounts.plural(hosts.size(), "Is ", "Is one of ") + Formats.joinWithAnd(hosts) + " coming back?";
     }
 
+    /// Asks whether the hosts come back. If so they are brought back, and if not, `otherwise` applies.
+    public static Cure adviseReturnOr(List<Address> hosts, List<Cure> otherwise, ClusterState seen) {
+        return new Cure.Choice(askIfReturning(hosts), adviseBringBack(hosts, seen), otherwise);
+    }
+
     /// etcd starts by itself on a host that comes back, and no gate is asked. So the members that could then outvote
     /// or overwrite the data are stopped first.
     public static List<Cure> adviseBringBack(List<Address> hosts, ClusterState seen) {
-        var stops = seen.voterHosts().stream()
-                .distinct()
-                .sorted()
-                .filter(host -> hasLostWrites(host, seen))
-                .flatMap(host -> seen
-                        .unit(host)
-                        .filter(unit -> !unit.stopped())
-                        .<Cure>map(unit -> new Cure.ByHand(
-                                "Stop etcd on " + host + " before you bring back " + Formats.joinWithAnd(hosts)
-                                        + ". The data on " + host
-                                        + " is missing or old, and that member could outvote one that has more.",
-                                unit.stopCommand()))
-                        .stream());
-        var check = new Cure.ByHand("Check the power and the network of " + Formats.joinWithAnd(hosts)
+        var cures = new ArrayList<Cure>();
+        for (var host : seen.voterHosts().stream().distinct().sorted().toList()) {
+            var unit = seen.unit(host).orElse(null);
+            if (unit != null && !unit.stopped() && hasLostWrites(host, seen)) {
+                var words = "Stop etcd on " + host + " before you bring back " + Formats.joinWithAnd(hosts)
+                        + ". The data on " + host
+                        + " is missing or old, and that member could outvote one that has more.";
+                cures.add(new Cure.ByHand(words, unit.stopCommand()));
+            }
+        }
+        cures.add(new Cure.ByHand("Check the power and the network of " + Formats.joinWithAnd(hosts)
                 + ", as in the console of the hypervisor or cloud. If a host has a new address, put"
-                + " that into `endpoints` in my configuration.");
-        return Stream.concat(stops, Stream.of(check)).toList();
+                + " that into `endpoints` in my configuration."));
+        return List.copyOf(cures);
     }
 
     /// Beside a quorum that has all data, a member without data outvotes nobody.
@@ -64,14 +67,12 @@ public final class AbsentHostCures {
     /// another address.
     public static List<Cure> advise(Address host, ClusterState seen) {
         var back = adviseBringBack(List.of(host), seen);
-        return seen.health() instanceof ClusterHealth.Clear clear
-                ? clear.members().stream()
-                        .filter(member -> member.address().equals(host) && isGone(member, clear, seen))
-                        .findFirst()
-                        .map(_ -> List.<Cure>of(new Cure.Choice(
-                                askIfReturning(List.of(host)), back, adviseGivingUp(host, clear, seen))))
-                        .orElse(back)
-                : back;
+        if (seen.health() instanceof ClusterHealth.Clear clear
+                && clear.members().stream()
+                        .anyMatch(member -> member.address().equals(host) && isGone(member, clear, seen))) {
+            return List.of(new Cure.Choice(askIfReturning(List.of(host)), back, adviseGivingUp(host, clear, seen)));
+        }
+        return back;
     }
 
     /// etcd adds no member while another voter is down.
@@ -87,7 +88,8 @@ public final class AbsentHostCures {
         return Stream.concat(replacement, Stream.of(removal)).toList();
     }
 
-    private static boolean isGone(Member member, ClusterHealth.Clear clear, ClusterState seen) {
+    /// Whether the member neither answers nor leads, and no host is seen to have its data.
+    public static boolean isGone(Member member, ClusterHealth.Clear clear, ClusterState seen) {
         return seen.answeringAs(member.id()).isEmpty()
                 && !member.id().equals(clear.leader())
                 && Whereabouts.of(seen, clear.id(), member).isEmpty();

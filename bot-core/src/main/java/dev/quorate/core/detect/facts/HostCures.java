@@ -25,12 +25,9 @@ public record HostCures(ObservedHost host) {
     public List<Cure> repairByHand(String what, String... lines) {
         var stop = host.unit().filter(unit -> !unit.stopped() && !mayStartByItself());
         var first = stop.isPresent() ? "stop etcd, so that it cannot start before I have checked its data. Then " : "";
-        return Stream.concat(
-                        Stream.of(new Cure.ByHand(
-                                "On " + host.address() + ", " + first + what + ".",
-                                Stream.concat(stop.map(UnitFacts::stopCommand).stream(), Stream.of(lines))
-                                        .toList())),
-                        startAfterwards(stop.isPresent()).stream())
+        var commands = Stream.concat(stop.map(UnitFacts::stopCommand).stream(), Stream.of(lines));
+        var repair = new Cure.ByHand("On " + host.address() + ", " + first + what + ".", commands.toList());
+        return Stream.concat(Stream.of(repair), startAfterwards(stop.isPresent()).stream())
                 .toList();
     }
 

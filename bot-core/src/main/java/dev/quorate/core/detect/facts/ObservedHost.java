@@ -66,6 +66,11 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
         return inspection().map(HostExam::disks).orElse(List.of());
     }
 
+    /// The host's IP addresses; none if they were not read.
+    public List<String> addresses() {
+        return inspection().map(HostExam::addresses).orElse(List.of());
+    }
+
     public List<SizedFile> files() {
         return inspection().map(HostExam::files).orElse(List.of());
     }
@@ -124,9 +129,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
     /// Whether its etcd takes part in a quorum.
     public boolean isUp() {
         return quorum().flatMap(clear -> member().filter(clear::healthy)).isPresent()
-                || endpoints()
-                        .anyMatch(view -> view instanceof EndpointView.Answered answered
-                                && answered.reading() instanceof EndpointView.Current);
+                || endpoints().anyMatch(view -> new ObservedMember(seen, health, view).isServing());
     }
 
     public Stream<EndpointView> endpoints() {

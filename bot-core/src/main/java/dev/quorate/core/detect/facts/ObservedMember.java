@@ -73,6 +73,11 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
         return inspection().flatMap(HostExam::process);
     }
 
+    /// The IP addresses of its host; none if they were not read.
+    public List<String> addresses() {
+        return inspection().map(HostExam::addresses).orElse(List.of());
+    }
+
     public boolean hasUnit(Predicate<HostView.UnitFacts> test) {
         return unit().filter(test).isPresent();
     }
@@ -179,6 +184,11 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
                 .toList();
     }
 
+    /// Returns the newest recent line of its log with this pattern as evidence, if there is one.
+    public List<Clue> logEvidence(Pattern pattern) {
+        return lastAsEvidence(searchLog(pattern));
+    }
+
     /// Returns the newest of these lines as evidence, if there is one.
     public static List<Clue> lastAsEvidence(List<LogLine> lines) {
         return lines.isEmpty() ? List.of() : List.of(Clue.logged(lines.getLast()));
@@ -192,19 +202,20 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
     /// Names a setting, and where this member has its settings: `--quota-backend-bytes in /etc/...`.
     public String locateSetting(String flag) {
         var variable = SettingNames.toVariable(flag);
-        return unit().map(unit -> {
-                    if (unit.configFile().isPresent()) {
-                        return flag + " in " + unit.configFile().get().path();
-                    }
-                    if (unit.isPod()) {
-                        return "--" + flag + " in " + Container.MANIFEST;
-                    }
-                    return unit.environmentFiles().isEmpty() || unit.container().isPresent()
-                            ? "--" + flag + " in " + unit.name()
-                            : "--" + flag + " (" + variable + " in "
-                                    + unit.environmentFiles().getLast() + ")";
-                })
-                .orElse("--" + flag);
+        var unit = unit().orElse(null);
+        if (unit == null) {
+            return "--" + flag;
+        }
+        if (unit.configFile().isPresent()) {
+            return flag + " in " + unit.configFile().get().path();
+        }
+        if (unit.isPod()) {
+            return "--" + flag + " in " + Container.MANIFEST;
+        }
+        return unit.environmentFiles().isEmpty() || unit.container().isPresent()
+                ? "--" + flag + " in " + unit.name()
+                : "--" + flag + " (" + variable + " in "
+                        + unit.environmentFiles().getLast() + ")";
     }
 
     public Optional<Instant> startedAt() {
@@ -213,9 +224,8 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
 
     /// Whether its first sample was taken after this time of its host's clock.
     public boolean wasSampledAfter(Instant time) {
+        var skew = Duration.between(seen.at(), hostTime());
         return vitals().samples().stream()
-                .allMatch(sample -> sample.at()
-                        .plus(Duration.between(seen.at(), hostTime()))
-                        .isAfter(time));
+                .allMatch(sample -> sample.at().plus(skew).isAfter(time));
     }
 }

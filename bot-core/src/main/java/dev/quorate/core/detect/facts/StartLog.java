@@ -61,28 +61,21 @@ public record StartLog(List<LogLine> lines) {
         var restarts = running || host.unit().filter(UnitFacts::crashLoops).isPresent();
         var begun = Math.max(0, lastIndexOf(marker, sinceReady));
         var latest = sinceReady.subList(begun, sinceReady.size());
-        return new StartLog(
-                        restarts && hasJustBegun(latest, host, seen)
-                                ? sinceReady.subList(
-                                        Math.max(0, lastIndexOf(marker, sinceReady.subList(0, begun))),
-                                        sinceReady.size())
-                                : latest)
-                .dropOutdatedLines(host, seen);
+        if (restarts && hasJustBegun(latest, host, seen)) {
+            begun = Math.max(0, lastIndexOf(marker, sinceReady.subList(0, begun)));
+        }
+        return new StartLog(sinceReady.subList(begun, sinceReady.size())).dropOutdatedLines(host, seen);
     }
 
     /// What etcd has said of another data directory is over once the settings name the present one.
     private StartLog dropOutdatedLines(HostView.Reached host, ClusterState seen) {
-        var present = host.facts()
-                .data()
-                .filter(_ -> host.unit()
-                        .filter(unit -> unit.container().isEmpty() && !unit.isPod())
-                        .isPresent())
-                .map(HostView.DataDirectory::path);
+        var plainUnit = host.unit().filter(unit -> unit.container().isEmpty() && !unit.isPod());
+        var present = plainUnit.flatMap(_ -> host.data()).map(HostView.DataDirectory::path);
         var isOver = find(DIRECTORY)
                 .filter(used ->
                         present.filter(path -> !path.equals(used.group(1))).isPresent())
                 .filter(used -> seen.exam().of(host.address()).stream()
-                        .flatMap(exam -> exam.timeline().files().values().stream())
+                        .flatMap(inspection -> inspection.timeline().files().values().stream())
                         .anyMatch(file -> file.changed().isAfter(used.line().at())))
                 .isPresent();
         return isOver

@@ -14,8 +14,8 @@ import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// etcd refuses its flags, variables or configuration file.
 public final class BadSettingsCause implements HostCause {
@@ -81,22 +81,19 @@ public final class BadSettingsCause implements HostCause {
                         line -> describeUnknownFlag(host, line.group(1)),
                         line -> cures.editSettings(adviseOnUnknownFlag(host, line.group(1)))))
                 .or(() -> detectBadMemberList(host))
-                .or(() -> errors.find(
+                .or(() -> errors.findBadSetting(
                                 CIPHERS,
                                 BAD_VALUE,
-                                _ -> "its cipher-suites lack the one that HTTP/2 requires",
-                                _ -> cures.editSettings("add TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 to cipher-suites"))
+                                "its cipher-suites lack the one that HTTP/2 requires",
+                                "add TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 to cipher-suites")
                         .filter(_ -> lacksCipher(host)))
-                .or(() -> errors.find(
+                .or(() -> errors.findBadSetting(
                         NAMED,
                         BAD_VALUE,
-                        _ -> "a listen URL has a host name, and etcd needs an IP address there",
-                        _ -> cures.editSettings("write the host's IP address into that listen URL")))
-                .or(() -> errors.find(
-                        INVALID,
-                        BAD_VALUE,
-                        _ -> "it refuses one of its settings",
-                        _ -> cures.editSettings("correct that setting")));
+                        "a listen URL has a host name, and etcd needs an IP address there",
+                        "write the host's IP address into that listen URL"))
+                .or(() -> errors.findBadSetting(
+                        INVALID, BAD_VALUE, "it refuses one of its settings", "correct that setting"));
     }
 
     /// The flag's value must stay, since it is the one that etcd used before 3.4. Another data directory would make an
@@ -136,28 +133,22 @@ public final class BadSettingsCause implements HostCause {
 
     /// A member that has run before has lost its data if it reads these settings again, and must not start.
     private static Optional<Finding> detectBadMemberList(ObservedHost host) {
+        var why = "its initial-cluster does not match the member list";
         return host.quorum()
                 .filter(_ -> host.member().filter(member -> !member.started()).isPresent())
-                .flatMap(clear -> new StartErrorMatcher(host)
-                        .find(
-                                NOT_JOINING,
-                                BAD_LIST,
-                                _ -> "its initial-cluster does not match the member list",
-                                _ -> new HostCures(host)
-                                        .editSettings("set initial-cluster to " + buildInitialCluster(host, clear))))
+                .map(clear -> "set initial-cluster to " + buildInitialCluster(host, clear))
+                .flatMap(edit -> new StartErrorMatcher(host).findBadSetting(NOT_JOINING, BAD_LIST, why, edit))
                 .map(finding -> finding.meaning("It has never joined, so it has no data to lose."));
     }
 
     private static String buildInitialCluster(ObservedHost host, ClusterHealth.Clear clear) {
         var own = host.unit().map(UnitFacts::memberName).orElse("default");
-        return clear.members().stream()
-                .flatMap(member -> member.peerUrls().stream()
-                        .map(url -> (member.isAt(host.address())
-                                        ? own
-                                        : member.started()
-                                                ? member.name()
-                                                : member.id().hex())
-                                + "=" + url))
-                .collect(Collectors.joining(","));
+        var entries = new StringJoiner(",");
+        for (var member : clear.members()) {
+            var listedName = member.started() ? member.name() : member.id().hex();
+            var name = member.isAt(host.address()) ? own : listedName;
+            member.peerUrls().forEach(url -> entries.add(name + "=" + url));
+        }
+        return entries.toString();
     }
 }

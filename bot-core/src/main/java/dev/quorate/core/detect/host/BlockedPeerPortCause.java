@@ -33,13 +33,11 @@ public final class BlockedPeerPortCause implements HostCause {
     @Override
     public Optional<Finding> detect(ObservedHost host) {
         var blocked = host.symptoms().blockedPorts();
+        var others = blocked.stream().skip(1).map(other -> host.evidence(other.words()));
         return blocked.stream()
                 .findFirst()
                 .map(port -> CODE.on(host.address(), port.words())
-                        .shownBy(blocked.stream()
-                                .skip(1)
-                                .map(other -> host.evidence(other.words()))
-                                .toList())
+                        .shownBy(others.toList())
                         .shownBy(findDialErrors(port, host.seen()))
                         .meaning("Members must reach each other in both directions. Its data is not the fault, and a"
                                 + " new member would be cut off in the same way.")

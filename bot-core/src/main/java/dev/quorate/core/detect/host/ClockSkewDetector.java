@@ -12,9 +12,9 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 /// The clock of a member's host differs from those of the others.
 
 public final class ClockSkewDetector implements Detector {
@@ -41,17 +41,16 @@ public final class ClockSkewDetector implements Detector {
                 .filter(ObservedHost::isMember)
                 .map(ObservedHost::view)
                 .toList();
-        return hosts.stream()
-                .flatMap(host -> {
-                    var others = hosts.stream()
-                            .filter(other -> clocksDiffer(host, other))
-                            .toList();
-                    var votes = others.size() + (isOffBot(host) ? 1 : 0);
-                    return !others.isEmpty() && 2 * votes > hosts.size()
-                            ? Stream.of(toFinding(host, others.getFirst(), seen))
-                            : Stream.empty();
-                })
-                .toList();
+        var found = new ArrayList<Finding>();
+        for (var host : hosts) {
+            var others =
+                    hosts.stream().filter(other -> clocksDiffer(host, other)).toList();
+            var votes = others.size() + (isOffBot(host) ? 1 : 0);
+            if (!others.isEmpty() && 2 * votes > hosts.size()) {
+                found.add(toFinding(host, others.getFirst(), seen));
+            }
+        }
+        return found;
     }
 
     /// Returns the hosts that have no finding, although their clocks differ from the bot's: they agree with the other
@@ -70,10 +69,8 @@ public final class ClockSkewDetector implements Detector {
     }
 
     private static boolean clocksDiffer(HostView.Reached one, HostView.Reached other) {
-        return skewBetween(one, other)
-                        .abs()
-                        .compareTo(MOST.plus(readingError(one)).plus(readingError(other)))
-                > 0;
+        var tolerated = MOST.plus(readingError(one)).plus(readingError(other));
+        return skewBetween(one, other).abs().compareTo(tolerated) > 0;
     }
 
     /// A host's clock is read at some moment during the SSH call.
@@ -87,15 +84,11 @@ public final class ClockSkewDetector implements Detector {
 
     private static Finding toFinding(HostView.Reached host, HostView.Reached other, ClusterState seen) {
         var apart = skewBetween(host, other);
+        var seconds = apart.abs().toMillis() / 1000.0;
+        var direction = apart.isNegative() ? "behind" : "ahead of";
+        var evidence = String.format(Locale.ROOT, "It is %.1f s %s that of %s.", seconds, direction, other.address());
         return CODE.on(host.address(), "The clock of " + host.address() + " is wrong.")
-                .shownBy(Clue.read(
-                        seen.at(),
-                        String.format(
-                                Locale.ROOT,
-                                "It is %.1f s %s that of %s.",
-                                apart.abs().toMillis() / 1000.0,
-                                apart.isNegative() ? "behind" : "ahead of",
-                                other.address())))
+                .shownBy(Clue.read(seen.at(), evidence))
                 .meaning("The data is not at risk. Certificates and tokens may be refused there, and the times in its"
                         + " log are off.")
                 .curedBy(new Cure.ByHand(

@@ -44,25 +44,23 @@ public final class DnsFailureCause implements HostCause {
     public Optional<Finding> detect(ObservedHost host) {
         var since = host.hostTime().minus(RECENT);
         var isRunning = host.hasUnit(HostView.UnitFacts::running);
-        var lines = (isRunning ? host.log() : host.lastStart().lines())
-                .stream()
-                        .filter(line -> line.source() == LogLine.Source.ETCD
-                                && (!isRunning || line.at().isAfter(since)))
-                        .filter(line -> AT_START.matcher(line.text()).find()
-                                || (isRunning && namesLivingHost(line, host.seen())))
-                        .toList();
+        var log = isRunning ? host.log() : host.lastStart().lines();
+        var lines = log.stream()
+                .filter(line -> line.source() == LogLine.Source.ETCD
+                        && (!isRunning || line.at().isAfter(since)))
+                .filter(line ->
+                        AT_START.matcher(line.text()).find() || (isRunning && namesLivingHost(line, host.seen())))
+                .toList();
         var at = host.address();
         var start = new HostCures(host).startMember("Then start etcd, if it does not come back by itself.");
+        var words = "On " + at + ", repair DNS or put that name into /etc/hosts, until this prints its address.";
         return new StartLog(lines).find(LOOKUP).flatMap(line -> {
             var name = line.group(1);
             var finding = UNRESOLVED
                     .on(at, "etcd on " + at + " cannot resolve the name " + name + ".")
                     .shownBy(line.toEvidence())
                     .meaning(HostCures.DATA_IS_FINE)
-                    .curedBy(new Cure.ByHand(
-                            "On " + at
-                                    + ", repair DNS or put that name into /etc/hosts, until this prints its address.",
-                            "getent hosts -- " + name))
+                    .curedBy(new Cure.ByHand(words, "getent hosts -- " + name))
                     .curedBy(isRunning || !host.hasWal() ? List.of() : List.of(start));
             return new LoggedFaultCheck(host)
                     .confirm(line.line(), finding, "etcd on " + at + " could not resolve the name " + name + ".");
@@ -70,12 +68,11 @@ public final class DnsFailureCause implements HostCause {
     }
 
     private static boolean namesLivingHost(LogLine line, ClusterState seen) {
-        return LOOKUP.matcher(line.text())
-                .results()
-                .anyMatch(found -> seen.hosts().stream()
-                        .anyMatch(host -> host.address().value().equalsIgnoreCase(found.group(1))
-                                && host.unit()
-                                        .filter(HostView.UnitFacts::running)
-                                        .isPresent()));
+        var living = seen.hosts().stream()
+                .filter(host -> host.unit().filter(HostView.UnitFacts::running).isPresent())
+                .map(host -> host.address().value())
+                .toList();
+        var lookups = LOOKUP.matcher(line.text()).results();
+        return lookups.anyMatch(found -> living.stream().anyMatch(found.group(1)::equalsIgnoreCase));
     }
 }

@@ -29,18 +29,18 @@ public final class FrozenProcessCause implements HostCause {
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
-        return host.inspection().flatMap(HostExam::process).flatMap(process -> switch (process.state()) {
-            case RUNNING -> Optional.empty();
-            case STOPPED ->
-                Optional.of(toFinding(
-                        host, process, "is stopped, as by SIGSTOP or a debugger", "kill -CONT " + process.pid()));
-            case FROZEN ->
-                Optional.of(toFinding(
-                        host,
-                        process,
-                        "is in a frozen control group, as in a paused container",
-                        "echo 0 > /sys/fs/cgroup$(sed -n 's/^0:://p' /proc/" + process.pid()
-                                + "/cgroup)/cgroup.freeze"));
+        return host.inspection().flatMap(HostExam::process).flatMap(process -> {
+            var pid = process.pid();
+            var thaw = "echo 0 > /sys/fs/cgroup$(sed -n 's/^0:://p' /proc/" + pid + "/cgroup)/cgroup.freeze";
+            return switch (process.state()) {
+                case RUNNING -> Optional.empty();
+                case STOPPED ->
+                    Optional.of(
+                            toFinding(host, process, "is stopped, as by SIGSTOP or a debugger", "kill -CONT " + pid));
+                case FROZEN ->
+                    Optional.of(
+                            toFinding(host, process, "is in a frozen control group, as in a paused container", thaw));
+            };
         });
     }
 

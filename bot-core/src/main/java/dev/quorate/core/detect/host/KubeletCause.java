@@ -60,11 +60,10 @@ public final class KubeletCause implements HostCause {
             return Optional.empty();
         }
         var recent = readKubeletLog(host);
+        var summary = "etcd's pod does not run on " + host.address() + " because kubelet fails to start.";
         return recent.find(GAVE_UP)
                 .filter(_ -> !host.isStopped() && endsWithFailure(recent))
-                .map(line -> DOWN.on(
-                                host.address(),
-                                "etcd's pod does not run on " + host.address() + " because kubelet fails to start.")
+                .map(line -> DOWN.on(host.address(), summary)
                         .shownBy(line.toEvidence())
                         .meaning(describeData(host))
                         .curedBy(new Cure.ByHand(
@@ -91,20 +90,19 @@ public final class KubeletCause implements HostCause {
 
     /// A plan parks the manifest too, while it holds a member down, and so does a person who retires one.
     private static Optional<Finding> detectParkedManifest(ObservedHost host) {
-        return host.unit()
-                .filter(unit -> !unit.startsAtBoot() && host.hasWal())
-                .filter(_ -> !host.seen().lineage().heldDown().contains(host.address()))
-                .map(_ -> manifestFinding(host, "its manifest is not in kubelet's folder")
-                        .shownBy(host.evidence("It lies at " + Container.PARKED + ", where kubelet does not look."))
-                        .curedBy(
-                                DataLossCures.isSafeToStart(host)
-                                        ? new Cure.ByHand(
-                                                "On " + host.address()
-                                                        + ", move it back, unless somebody took it out on"
-                                                        + " purpose.",
-                                                "mv -n " + Container.PARKED + " " + Container.MANIFEST)
-                                        : new Cure.ByHand("Leave it there for now: I cannot show that its data is safe"
-                                                + " to start from.")));
+        if (!host.hasUnit(unit -> !unit.startsAtBoot())
+                || !host.hasWal()
+                || host.seen().lineage().heldDown().contains(host.address())) {
+            return Optional.empty();
+        }
+        var cure = DataLossCures.isSafeToStart(host)
+                ? new Cure.ByHand(
+                        "On " + host.address() + ", move it back, unless somebody took it out on purpose.",
+                        "mv -n " + Container.PARKED + " " + Container.MANIFEST)
+                : new Cure.ByHand("Leave it there for now: I cannot show that its data is safe to start from.");
+        return Optional.of(manifestFinding(host, "its manifest is not in kubelet's folder")
+                .shownBy(host.evidence("It lies at " + Container.PARKED + ", where kubelet does not look."))
+                .curedBy(cure));
     }
 
     /// Without a manifest that can be read, an observation finds no unit.

@@ -14,6 +14,7 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -84,7 +85,8 @@ public record LoggedFaultCheck(ObservedHost host) {
 
     /// What shows each kind of fault now. A fault without a rule shows only in a start.
     private Stream<Rule> rulesFor(LogLine line) {
-        var lookups = host.lookups();
+        var data = host.data();
+        var isStopped = host.hasUnit(HostView.UnitFacts::stopped);
         return Stream.of(
                 new Rule(MissingFileCause.NO_ACCESS, _ -> checkDataAccess(line)),
                 new Rule(
@@ -94,39 +96,20 @@ public record LoggedFaultCheck(ObservedHost host) {
                         MissingFileCause.ABSENT,
                         found -> isDataPath(found.group(1)) ? State.UNKNOWN : checkFile(found.group(1), line)),
                 new Rule(MissingFileCause.NO_SETTINGS, _ -> fixedIf(hasEnvironmentFiles() && hasChangedSince(line))),
-                new Rule(
-                        MissingFileCause.NO_USER, _ -> holdsIf(lookups.hasUser().map(exists -> !exists))),
+                new Rule(MissingFileCause.NO_USER, _ -> checkUser()),
                 new Rule(MissingFileCause.NO_DIRECTORY, _ -> fixedIf(entersAllDirectories() && hasChangedSince(line))),
                 new Rule(MissingFileCause.NO_PROGRAM, found -> checkProgram(found.group(1), found.group(2), line)),
-                new Rule(
-                        PortOrLockCause.TAKEN,
-                        found -> holdsIf(host.inspection()
-                                .map(_ -> PortOrLockCause.findPortHolder(host, found.group(2))
-                                        .isPresent()))),
+                new Rule(PortOrLockCause.TAKEN, found -> checkPort(found.group(2))),
                 new Rule(PortOrLockCause.NOT_OURS, found -> checkAddress(found.group(1))),
                 new Rule(FullDiskCause.NO_SPACE, _ -> checkDisks(disk -> FullDiskCause.isFull(disk, true))),
+                new Rule(READ_ONLY, _ -> isStopped ? checkDisks(HostExam.FileSystem::readOnly) : State.UNKNOWN),
                 new Rule(
-                        READ_ONLY,
-                        _ -> host.hasUnit(HostView.UnitFacts::stopped)
-                                ? checkDisks(HostExam.FileSystem::readOnly)
-                                : State.UNKNOWN),
-                new Rule(
-                        BadSettingsCause.UNKNOWN,
-                        found -> checkCommand(
-                                command -> !EtcdCommand.flags(command.words()).contains(found.group(1)))),
-                new Rule(
-                        BadSettingsCause.TWICE,
-                        _ -> checkCommand(command -> host.unit()
-                                        .flatMap(HostView.UnitFacts::configFile)
-                                        .isEmpty()
-                                && EtcdCommand.flags(command.words()).stream()
-                                        .noneMatch(command.variables()::containsKey))),
+                        BadSettingsCause.UNKNOWN, found -> checkCommand(command -> lacksFlag(command, found.group(1)))),
+                new Rule(BadSettingsCause.TWICE, _ -> checkCommand(this::setsNothingTwice)),
                 new Rule(
                         RefusedDataDirCause.MODE,
-                        _ -> holdsIf(host.data().map(data -> !data.mode().endsWith("700")))),
-                new Rule(
-                        RefusedDataDirCause.BOTH,
-                        _ -> holdsIf(host.data().map(data -> data.hasMember() && data.hasProxy()))),
+                        _ -> holdsIf(data.map(dir -> !dir.mode().endsWith("700")))),
+                new Rule(RefusedDataDirCause.BOTH, _ -> holdsIf(data.map(dir -> dir.hasMember() && dir.hasProxy()))),
                 new Rule(WrongVersionCause.NEWER, _ -> fixedIf(hasClusterVersion() && hasChangedSince(line))),
                 new Rule(
                         StartTimeoutCause.TIMED_OUT,
@@ -164,19 +147,18 @@ public record LoggedFaultCheck(ObservedHost host) {
 
     private State checkDataAccess(LogLine line) {
         var lookups = host.lookups();
-        return Stream.of(HostLookups.Use.WRITE, HostLookups.Use.ENTER)
-                        .allMatch(use -> lookups.findPaths(use, HostLookups.Access.DENIED)
-                                .isEmpty())
-                ? fixedIf(hasChangedSince(line)
-                        && host.data()
-                                .filter(data -> lookups.allowsPath(data.path()))
-                                .isPresent())
-                : State.HOLDS;
+        for (var use : List.of(HostLookups.Use.WRITE, HostLookups.Use.ENTER)) {
+            if (!lookups.findPaths(use, HostLookups.Access.DENIED).isEmpty()) {
+                return State.HOLDS;
+            }
+        }
+        var allowed = host.data().filter(data -> lookups.allowsPath(data.path()));
+        return fixedIf(hasChangedSince(line) && allowed.isPresent());
     }
 
     private State checkProgram(String step, String path, LogLine line) {
         return step.equals("USER")
-                ? holdsIf(host.lookups().hasUser().map(exists -> !exists))
+                ? checkUser()
                 : fixedIf(step.equals("EXEC")
                         && host.lookups().allowsPath(path)
                         && filesChangedSince(line).anyMatch(path::equals));
@@ -204,11 +186,10 @@ public record LoggedFaultCheck(ObservedHost host) {
                 && listening.stream().allMatch(own -> own.matches("[0-9.]+|localhost") && !own.equals(wanted))) {
             return State.MENDED;
         }
-        return holdsIf(host.inspection()
-                .filter(_ -> host.unit().flatMap(HostView.UnitFacts::container).isEmpty())
-                .map(HostExam::addresses)
-                .filter(all -> !all.isEmpty())
-                .map(all -> !all.contains(wanted)));
+        if (host.addresses().isEmpty() || host.hasUnit(unit -> unit.container().isPresent())) {
+            return State.UNKNOWN;
+        }
+        return host.addresses().contains(wanted) ? State.MENDED : State.HOLDS;
     }
 
     private State checkDisks(Predicate<HostExam.FileSystem> isFaulty) {
@@ -220,6 +201,24 @@ public record LoggedFaultCheck(ObservedHost host) {
 
     private State checkCommand(Predicate<EtcdCommand> isCorrected) {
         return fixedIf(host.unit().flatMap(EtcdCommand::of).filter(isCorrected).isPresent());
+    }
+
+    private static boolean lacksFlag(EtcdCommand command, String flag) {
+        return !EtcdCommand.flags(command.words()).contains(flag);
+    }
+
+    private boolean setsNothingTwice(EtcdCommand command) {
+        return host.unit().flatMap(HostView.UnitFacts::configFile).isEmpty()
+                && EtcdCommand.flags(command.words()).stream().noneMatch(command.variables()::containsKey);
+    }
+
+    private State checkUser() {
+        return holdsIf(host.lookups().hasUser().map(exists -> !exists));
+    }
+
+    private State checkPort(String port) {
+        var holder = PortOrLockCause.findPortHolder(host, port);
+        return holdsIf(host.inspection().map(_ -> holder.isPresent()));
     }
 
     private boolean hasClusterVersion() {
@@ -243,7 +242,9 @@ public record LoggedFaultCheck(ObservedHost host) {
     }
 
     private Map<String, HostTimes.File> setupFiles() {
-        return host.inspection().map(exam -> exam.timeline().files()).orElse(Map.of());
+        return host.inspection()
+                .map(inspection -> inspection.timeline().files())
+                .orElse(Map.of());
     }
 
     private static State holdsIf(Optional<Boolean> isFaulty) {

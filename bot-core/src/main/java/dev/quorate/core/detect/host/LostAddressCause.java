@@ -2,7 +2,6 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.certificates.MemberCertificate;
 import dev.quorate.core.detect.facts.HostCause;
@@ -41,26 +40,18 @@ public final class LostAddressCause implements HostCause {
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
+        var addresses = routableAddresses(host).stream().limit(5).toList();
+        var evidence = host.evidence("The host has " + String.join(", ", addresses) + " now.");
         return ObservedMember.at(host.address(), host.seen())
                 .flatMap(member -> detectNewAddress(host, member))
                 .or(() -> detectWrongListenUrl(host))
-                .map(found -> routableAddresses(host).isEmpty()
-                        ? found
-                        : found.shownBy(host.evidence("The host has "
-                                + String.join(
-                                        ", ",
-                                        routableAddresses(host).stream()
-                                                .limit(5)
-                                                .toList()) + " now.")));
+                .map(found -> addresses.isEmpty() ? found : found.shownBy(evidence));
     }
 
     /// Whether the host has the address of its peer URL. Empty for a name, and if the addresses were not read.
     public static Optional<Boolean> hasPeerAddress(ObservedMember member) {
-        return peerAddress(member)
-                .flatMap(own -> member.inspection()
-                        .map(HostExam::addresses)
-                        .filter(all -> !all.isEmpty())
-                        .map(all -> all.contains(own)));
+        var addresses = member.addresses();
+        return peerAddress(member).filter(_ -> !addresses.isEmpty()).map(addresses::contains);
     }
 
     private static Optional<String> peerAddress(ObservedMember member) {
@@ -77,15 +68,15 @@ public final class LostAddressCause implements HostCause {
         var failure = host.lastStart()
                 .find(PortOrLockCause.NOT_OURS)
                 .filter(line -> line.group(1).equals(old));
+        var ofOthers = member.others().stream().flatMap(other -> hasPeerAddress(other).stream());
         var isCutOff = host.symptoms().blockedPorts().stream()
                         .anyMatch(blocked -> blocked.port().host().equals(old))
-                && member.others().stream()
-                        .flatMap(other -> hasPeerAddress(other).stream())
-                        .distinct()
-                        .toList()
-                        .equals(List.of(true));
+                && ofOthers.distinct().toList().equals(List.of(true));
         var isListed = member.memberList().isEmpty()
                 || member.memberList().stream().anyMatch(entry -> entry.isAt(new Address(old)));
+        var stuck = host.couldServe()
+                ? ""
+                : " The member list names " + old + " too, and cannot be changed without a quorum.";
         return routableAddresses(host).stream()
                 .filter(IPV4.asMatchPredicate())
                 .max(Comparator.comparingInt(
@@ -97,11 +88,7 @@ public final class LostAddressCause implements HostCause {
                                         + ", and etcd's settings name the old one.")
                         .shownBy(
                                 failure.map(StartLog.Match::toEvidence).stream().toList())
-                        .meaning(HostCures.DATA_IS_FINE
-                                + (host.couldServe()
-                                        ? ""
-                                        : " The member list names " + old
-                                                + " too, and cannot be changed without a quorum."))
+                        .meaning(HostCures.DATA_IS_FINE + stuck)
                         .curedBy(adviseOnAddress(host, old, now)));
     }
 
@@ -111,8 +98,9 @@ public final class LostAddressCause implements HostCause {
         if (!host.couldServe()) {
             return cures.repairByHand(back);
         }
-        var isTls =
-                host.inspection().filter(exam -> !exam.certificates().isEmpty()).isPresent();
+        var isTls = host.inspection()
+                .filter(found -> !found.certificates().isEmpty())
+                .isPresent();
         var all = new ArrayList<>(cures.repairByHand(
                 back + ". Or keep " + now + ": " + (isTls ? "have its certificates signed for that address, and " : "")
                         + "write it into the listen and advertise URLs in " + cures.settingsFiles(),
@@ -127,20 +115,18 @@ public final class LostAddressCause implements HostCause {
 
     private static Optional<Finding> detectWrongListenUrl(ObservedHost host) {
         var cures = new HostCures(host);
-        return new StartErrorMatcher(host)
-                .find(
-                        PortOrLockCause.NOT_OURS,
-                        ADDRESS,
-                        line -> "its listen URLs name " + line.group(1) + ", and the host did not have that address",
-                        _ -> cures.repairByHand(
-                                "correct the listen URLs in " + cures.settingsFiles()
-                                        + ". Or, if the host has lost that address and no other host has it, give it"
-                                        + " back",
-                                "ip address"));
+        var errors = new StartErrorMatcher(host);
+        var repair = "correct the listen URLs in " + cures.settingsFiles()
+                + ". Or, if the host has lost that address and no other host has it, give it back";
+        return errors.find(
+                PortOrLockCause.NOT_OURS,
+                ADDRESS,
+                line -> "its listen URLs name " + line.group(1) + ", and the host did not have that address",
+                _ -> cures.repairByHand(repair, "ip address"));
     }
 
     private static List<String> routableAddresses(ObservedHost host) {
-        return host.inspection().map(HostExam::addresses).orElse(List.of()).stream()
+        return host.addresses().stream()
                 .filter(address -> !address.matches("127\\..*|169\\.254\\..*|::1|fe80:.*"))
                 .toList();
     }

@@ -97,28 +97,24 @@ public final class MissingFileCause implements HostCause {
         var errors = new StartErrorMatcher(host);
         var cures = new HostCures(host);
         var pairs = TlsKeyPairs.of(host);
+        var files = host.unit()
+                .map(unit -> String.join(" and ", unit.environmentFiles()))
+                .filter(names -> !names.isEmpty())
+                .orElse("the file that EnvironmentFile= names");
         return detectUnopenedFile(host)
-                .or(() -> errors.find(
-                        NO_SETTINGS,
-                        MISSING,
-                        _ -> "systemd cannot read a file with its settings",
-                        _ -> cures.repairByHand("put back "
-                                + host.unit()
-                                        .map(unit -> String.join(" and ", unit.environmentFiles()))
-                                        .filter(files -> !files.isEmpty())
-                                        .orElse("the file that EnvironmentFile= names"))))
+                .or(() -> errors.findHostFault(
+                        NO_SETTINGS, MISSING, "systemd cannot read a file with its settings", "put back " + files))
                 .or(() -> errors.find(
                         NO_PAIR,
                         PAIR,
                         line -> pairs.explainError(line.group(0)),
                         line -> cures.repairByHand(
                                 pairs.adviseOnError(line.group(0), cures.settingsFiles()), pairs.compareCommands())))
-                .or(() -> errors.find(
+                .or(() -> errors.findBadSetting(
                         HALF_PAIR,
                         PAIR,
-                        _ -> "a port with TLS lacks the setting for its certificate or for its key",
-                        _ -> cures.editSettings(
-                                "set both cert-file and key-file, and both peer-cert-file and peer-key-file,")));
+                        "a port with TLS lacks the setting for its certificate or for its key",
+                        "set both cert-file and key-file, and both peer-cert-file and peer-key-file,"));
     }
 
     /// etcd logs only the first file that it cannot open. Where the host shows them, all are named.
@@ -177,13 +173,11 @@ public final class MissingFileCause implements HostCause {
         if (now.deniedPaths().isEmpty()) {
             return cures.editSettings("put back what is missing, or correct the setting that names it");
         }
-        return cures.repairByHand(
-                (now.missingPaths().isEmpty() ? "" : "put back what is missing, and ") + "give the user " + host.user()
-                        + " access, with chown or with setfacl from the package acl",
-                Stream.concat(
-                                grantCommand(host, HostLookups.Use.ENTER, "x"),
-                                grantCommand(host, HostLookups.Use.READ, "r"))
-                        .toArray(String[]::new));
+        var repair = (now.missingPaths().isEmpty() ? "" : "put back what is missing, and ") + "give the user "
+                + host.user() + " access, with chown or with setfacl from the package acl";
+        var commands = Stream.concat(
+                grantCommand(host, HostLookups.Use.ENTER, "x"), grantCommand(host, HostLookups.Use.READ, "r"));
+        return cures.repairByHand(repair, commands.toArray(String[]::new));
     }
 
     private static Stream<String> grantCommand(ObservedHost host, HostLookups.Use use, String right) {
@@ -199,56 +193,54 @@ public final class MissingFileCause implements HostCause {
         var check = "check the modes, the owners and the SELinux labels on the way to the data";
         return host.data()
                 .map(DataDirectory::path)
-                .flatMap(path -> errors.find(
+                .flatMap(path -> errors.findHostFault(
                         NO_ACCESS,
                         DENIED,
-                        _ -> "it was denied access to " + path,
-                        _ -> new HostCures(host)
-                                .repairByHand(check, "namei -l " + path + "/member/snap/db", "ls -ldZ " + path)));
+                        "it was denied access to " + path,
+                        check,
+                        "namei -l " + path + "/member/snap/db",
+                        "ls -ldZ " + path));
     }
 
     private static Optional<Finding> detectBadProgram(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
         var cures = new HostCures(host);
-        return errors.find(
+        return errors.findBadSetting(
                         NO_USER,
                         PROGRAM,
-                        _ -> "its unit runs it as the user " + host.user() + ", and the host has no such user",
-                        _ -> cures.editSettings("create that user, or correct User="))
-                .or(() -> errors.find(
+                        "its unit runs it as the user " + host.user() + ", and the host has no such user",
+                        "create that user, or correct User=")
+                .or(() -> errors.findBadSetting(
                         NO_DIRECTORY,
                         PROGRAM,
-                        _ -> "systemd cannot enter the unit's working directory",
-                        _ -> cures.editSettings("create that directory for the user " + host.user()
-                                + ", or correct WorkingDirectory=")))
-                .or(() -> errors.find(
+                        "systemd cannot enter the unit's working directory",
+                        "create that directory for the user " + host.user() + ", or correct WorkingDirectory="))
+                .or(() -> errors.findBadSetting(
                         NO_SANDBOX,
                         PROGRAM,
-                        _ -> "systemd cannot set up the unit's mounts",
-                        _ -> cures.editSettings(
-                                "create the path that the log names, or correct ReadWritePaths= and its like")))
-                .or(() -> errors.find(
+                        "systemd cannot set up the unit's mounts",
+                        "create the path that the log names, or correct ReadWritePaths= and its like"))
+                .or(() -> errors.findHostFault(
                         OTHER_CPU,
                         PROGRAM,
-                        _ -> "its program is damaged, or built for another kind of CPU",
-                        _ -> cures.repairByHand(
-                                "install the etcd or the image that is built for this CPU", "uname -m")))
-                .or(() -> errors.find(
+                        "its program is damaged, or built for another kind of CPU",
+                        "install the etcd or the image that is built for this CPU",
+                        "uname -m"))
+                .or(() -> errors.findBadSetting(
                         UNSUPPORTED_CPU,
                         PROGRAM,
-                        _ -> "this version runs on the host's kind of CPU only if it is told to",
-                        _ -> cures.editSettings(
-                                "set the variable ETCD_UNSUPPORTED_ARCH to the architecture that the log names")))
+                        "this version runs on the host's kind of CPU only if it is told to",
+                        "set the variable ETCD_UNSUPPORTED_ARCH to the architecture that the log names"))
                 .or(() -> errors.find(
                         NO_PROGRAM,
                         PROGRAM,
                         line -> "systemd cannot run " + line.group(2) + " (step " + line.group(1) + ")",
                         line -> cures.repairByHand(
                                 "install that program, or make it executable", "ls -lL " + line.group(2))))
-                .or(() -> errors.find(
+                .or(() -> errors.findBadSetting(
                         NO_IMAGE,
                         PROGRAM,
-                        _ -> "its image cannot be pulled",
-                        _ -> cures.editSettings("pull or load the image, or correct its name")));
+                        "its image cannot be pulled",
+                        "pull or load the image, or correct its name"));
     }
 }

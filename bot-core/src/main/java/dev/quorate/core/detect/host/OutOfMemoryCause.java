@@ -45,9 +45,8 @@ public final class OutOfMemoryCause implements HostCause {
         }
         var memory = host.inspection().flatMap(HostExam::memory);
         var limit = memory.flatMap(OutOfMemoryCause::findTightestLimit);
-        var finding = CODE.on(
-                        host.address(),
-                        "etcd on " + host.address() + (wasKilled ? " was OOM-killed: it" : "") + " ran out of memory.")
+        var summary = "etcd on " + host.address() + (wasKilled ? " was OOM-killed: it" : "") + " ran out of memory.";
+        var finding = CODE.on(host.address(), summary)
                 .shownBy(killed)
                 .shownBy(starved)
                 .shownBy(memory.map(found -> host.evidence(describeMemory(host, found, limit))).stream()
@@ -88,12 +87,10 @@ public final class OutOfMemoryCause implements HostCause {
         var unit = host.unit();
         if (unit.isPresent() && limit.isPresent() && !limit.get().getKey().equals("memory.max")) {
             var name = limit.get().getKey();
+            var doubled = name + "=" + 2 * limit.get().getValue();
             return isAddressSpace(name)
                     ? cures.overrideUnit(unit.get(), "lift the unit's memory limit", name + "=infinity")
-                    : cures.overrideUnit(
-                            unit.get(),
-                            "double the unit's memory limit",
-                            name + "=" + 2 * limit.get().getValue());
+                    : cures.overrideUnit(unit.get(), "double the unit's memory limit", doubled);
         }
         var ofContainer = unit.flatMap(UnitFacts::container)
                 .map(_ ->

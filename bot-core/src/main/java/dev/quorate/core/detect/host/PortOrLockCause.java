@@ -72,20 +72,15 @@ public final class PortOrLockCause implements HostCause {
     /// The unit's own etcd is not in its way.
     static Optional<HostExam.Listener> findPortHolder(ObservedHost host, String port) {
         return host.inspection().stream()
-                .flatMap(exam -> exam.listeners().stream())
+                .flatMap(inspection -> inspection.listeners().stream())
                 .filter(listener -> listener.port() == Integer.parseInt(port))
                 .filter(listener -> !host.hasUnit(unit -> unit.mainPid() == listener.pid()))
                 .findFirst();
     }
 
     private static Optional<Finding> detectLockedData(ObservedHost host) {
-        return new StartErrorMatcher(host)
-                .find(
-                        LOCKED,
-                        LOCK,
-                        _ -> "another process has its data open",
-                        _ -> new HostCures(host)
-                                .repairByHand(
-                                        "see which process that is, and stop it if you do not need it", "lslocks"));
+        var why = "another process has its data open";
+        var repair = "see which process that is, and stop it if you do not need it";
+        return new StartErrorMatcher(host).findHostFault(LOCKED, LOCK, why, repair, "lslocks");
     }
 }

@@ -28,6 +28,7 @@ public final class ReadyNotificationCause implements HostCause {
 
     private static final Pattern FATE =
             Pattern.compile("start operation timed out|^Start(ing|ed) |[Mm]ain process exited|Failed with result");
+    private static final Pattern WRAPPER = Pattern.compile("\\b(sudo|su|runuser|env)\\b");
     private static final String CAUSE =
             "The unit has Type=notify, and a shell or a container stands between systemd and etcd.";
     private static final String CURE = "Set NotifyAccess=all, or Type=simple.";
@@ -65,16 +66,17 @@ public final class ReadyNotificationCause implements HostCause {
             return Optional.empty();
         }
         var timeout = fates.getFirst();
-        return host.unit()
-                .flatMap(unit -> findReadyLine(host, timeout.at())
-                        .map(ready -> ENDED.on(
-                                        host.address(),
-                                        "etcd comes up on " + host.address()
-                                                + ", but systemd does not hear that it is ready, and stops it.")
-                                .shownBy(Clue.logged(ready), Clue.logged(timeout))
-                                .meaning("Its data needs no replacement. A longer timeout would only hide the fault.")
-                                .curedBy(new HostCures(host)
-                                        .overrideUnit(unit, describeFix(unit), fixingSetting(unit)))));
+        var unit = host.unit().orElse(null);
+        if (unit == null) {
+            return Optional.empty();
+        }
+        var summary =
+                "etcd comes up on " + host.address() + ", but systemd does not hear that it is ready, and stops it.";
+        return findReadyLine(host, timeout.at())
+                .map(ready -> ENDED.on(host.address(), summary)
+                        .shownBy(Clue.logged(ready), Clue.logged(timeout))
+                        .meaning("Its data needs no replacement. A longer timeout would only hide the fault.")
+                        .curedBy(new HostCures(host).overrideUnit(unit, describeFix(unit), fixingSetting(unit))));
     }
 
     /// Finds the same fault while the member serves.
@@ -97,20 +99,20 @@ public final class ReadyNotificationCause implements HostCause {
 
     private static Optional<Finding> detectWhileUp(ObservedHost host) {
 
-        return host.unit()
-                .filter(unit -> !unit.isPod() && unit.subState().equals("start"))
-                .flatMap(unit -> findReadyLine(host, host.hostTime())
-                        .map(ready -> PENDING.on(
-                                        host.address(),
-                                        "etcd serves on " + host.address()
-                                                + ", but systemd has not heard that it is ready.")
-                                .shownBy(Clue.logged(ready), host.evidence(unit.name() + " is still activating."))
-                                .meaning("systemd stops it " + host.symptoms().startSeconds()
-                                        + " s after each start (TimeoutStartSec).")
-                                .curedBy(new Cure.ByHand(
-                                        "On " + host.address() + ", " + describeFix(unit)
-                                                + ". That takes effect at the next start.",
-                                        HostCures.dropInCommands(unit, fixingSetting(unit))))));
+        var unit = host.unit().orElse(null);
+        if (unit == null || unit.isPod() || !unit.subState().equals("start")) {
+            return Optional.empty();
+        }
+        var at = host.address();
+        var summary = "etcd serves on " + at + ", but systemd has not heard that it is ready.";
+        var seconds = host.symptoms().startSeconds();
+        return findReadyLine(host, host.hostTime())
+                .map(ready -> PENDING.on(at, summary)
+                        .shownBy(Clue.logged(ready), host.evidence(unit.name() + " is still activating."))
+                        .meaning("systemd stops it " + seconds + " s after each start (TimeoutStartSec).")
+                        .curedBy(new Cure.ByHand(
+                                "On " + at + ", " + describeFix(unit) + ". That takes effect at the next start.",
+                                HostCures.dropInCommands(unit, fixingSetting(unit)))));
     }
 
     /// What systemd has said about the unit since etcd last became ready.
@@ -130,11 +132,7 @@ public final class ReadyNotificationCause implements HostCause {
     /// A shell hands systemd's socket on to etcd. A container, sudo or a script may not.
     private static boolean canNotify(UnitFacts unit) {
         return unit.container().isEmpty()
-                && unit.shellText()
-                        .filter(text -> !Pattern.compile("\\b(sudo|su|runuser|env)\\b")
-                                .matcher(text)
-                                .find())
-                        .isPresent();
+                && unit.shellText().filter(WRAPPER.asPredicate().negate()).isPresent();
     }
 
     private static String describeFix(UnitFacts unit) {

@@ -1,8 +1,8 @@
 package dev.quorate.core.detect.host;
 
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
-import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -40,24 +40,21 @@ public final class RefusedDataDirCause implements HostCause {
     @Override
     public Optional<Finding> detect(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
-        var cures = new HostCures(host);
-        return host.data().flatMap(data -> {
+        return host.data().map(HostView.DataDirectory::path).flatMap(path -> {
             var extra = host.hasWal() ? "proxy" : "member";
-            return errors.find(
+            return errors.findHostFault(
                             MODE,
                             OPEN,
-                            _ -> "this version wants mode 700 on " + data.path(),
-                            _ -> cures.repairByHand(
-                                    "close that directory to other users",
-                                    "chmod 700 " + Formats.shellWord(data.path())))
-                    .or(() -> errors.find(
+                            "this version wants mode 700 on " + path,
+                            "close that directory to other users",
+                            "chmod 700 " + Formats.shellWord(path))
+                    .or(() -> errors.findHostFault(
                             BOTH,
                             PROXY,
-                            _ -> data.path() + " holds both a member's and a proxy's directory",
-                            _ -> cures.repairByHand(
-                                    "rename the directory " + extra + ", which holds no log",
-                                    "mv -nT " + Formats.shellWord(data.path() + "/" + extra) + " "
-                                            + Formats.shellWord(data.path() + "/unused-" + extra))));
+                            path + " holds both a member's and a proxy's directory",
+                            "rename the directory " + extra + ", which holds no log",
+                            "mv -nT " + Formats.shellWord(path + "/" + extra) + " "
+                                    + Formats.shellWord(path + "/unused-" + extra)));
         });
     }
 }

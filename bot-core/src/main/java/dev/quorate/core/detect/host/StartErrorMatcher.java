@@ -14,6 +14,16 @@ import java.util.regex.Pattern;
 /// Makes findings of the lines with which a start failed.
 record StartErrorMatcher(ObservedHost host) {
 
+    /// For a cause that an edit of the settings cures. Both texts are clauses.
+    Optional<Finding> findBadSetting(Pattern pattern, Code code, String why, String edit) {
+        return find(pattern, code, _ -> why, _ -> new HostCures(host).editSettings(edit));
+    }
+
+    /// For a cause that a repair by hand cures. Both texts are clauses.
+    Optional<Finding> findHostFault(Pattern pattern, Code code, String why, String repair, String... commands) {
+        return find(pattern, code, _ -> why, _ -> new HostCures(host).repairByHand(repair, commands));
+    }
+
     /// `why` gives a clause. [LoggedFaultCheck] decides whether the line still holds.
     Optional<Finding> find(
             Pattern pattern,

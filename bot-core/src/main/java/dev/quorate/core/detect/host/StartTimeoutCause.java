@@ -46,14 +46,13 @@ public final class StartTimeoutCause implements HostCause {
                 .orElse(ends.find(TIMED_OUT).isPresent());
         var past = "systemd ended etcd on " + host.address() + " before it had come up. TimeoutStartSec is " + seconds
                 + " s now.";
+        var summary = "systemd ends etcd on " + host.address() + " when it has not come up after " + seconds
+                + " s (TimeoutStartSec).";
         return host.unit()
                 .filter(unit -> !unit.activeState().equals("active")
                         && host.lastStart().find(REFUSED).isEmpty())
                 .filter(_ -> timedOut || host.symptoms().result().equals("timeout"))
-                .map(unit -> CODE.on(
-                                host.address(),
-                                "systemd ends etcd on " + host.address() + " when it has not come up after " + seconds
-                                        + " s (TimeoutStartSec).")
+                .map(unit -> CODE.on(host.address(), summary)
                         .shownBy(ends.findEvidence(TIMED_OUT))
                         .meaning("Its data is there. A replacement would not help: a new member has to load as much in"
                                 + " the same time.")

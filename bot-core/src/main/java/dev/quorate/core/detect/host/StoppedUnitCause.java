@@ -70,16 +70,13 @@ public final class StoppedUnitCause implements HostCause {
 
     private static Finding maskedFinding(ObservedHost host, UnitFacts unit) {
 
-        return MASKED.on(
-                        host.address(),
-                        unit.name() + " is masked on " + host.address() + ", so nothing can start etcd.")
+        var at = host.address();
+        var unmask = new Cure.ByHand(
+                "Find out why it was masked. If that is over, unmask it on " + at + ".", Mask.lift(unit));
+        return MASKED.on(at, unit.name() + " is masked on " + at + ", so nothing can start etcd.")
                 .shownBy(findStopLines(host))
                 .meaning("Somebody did that on purpose. While it is masked I cannot see its settings or its data.")
-                .curedBy(
-                        new Cure.ByHand(
-                                "Find out why it was masked. If that is over, unmask it on " + host.address() + ".",
-                                Mask.lift(unit)),
-                        new HostCures(host).startMember("Then start etcd."));
+                .curedBy(unmask, new HostCures(host).startMember("Then start etcd."));
     }
 
     private static Optional<Finding> detectStartable(ObservedHost host, UnitFacts unit) {
@@ -137,12 +134,9 @@ public final class StoppedUnitCause implements HostCause {
                     .shownBy(log.findEvidence(KILLED)));
         }
 
-        return isMended
-                ? Optional.of(NOT_RESTARTED.on(
-                        at,
-                        "etcd on " + at + " exited over a fault that is gone, and systemd "
-                                + (unit.stopped() ? "does not restart it." : "has not restarted it yet.")))
-                : Optional.empty();
+        var summary = "etcd on " + at + " exited over a fault that is gone, and systemd "
+                + (unit.stopped() ? "does not restart it." : "has not restarted it yet.");
+        return isMended ? Optional.of(NOT_RESTARTED.on(at, summary)) : Optional.empty();
     }
 
     /// Of a pod, these are the lines about kubelet.

@@ -58,23 +58,22 @@ public final class UnmountedDiskDetector implements Detector {
     }
 
     private static Finding majorityFinding(BesideDisk beside, ClusterState seen) {
-        return MOST.inCluster("The majority runs without its disks: etcd's data disk is not mounted on "
-                        + beside.addresses() + ".")
-                .shownBy(beside.hosts().stream()
-                        .map(host -> Clue.read(
-                                seen.at(),
-                                host.address() + ": " + UnmountedDiskCause.describeMount(firstAbsentMount(host))))
-                        .toList())
+        var first = beside.hosts().getFirst();
+        var summary =
+                "The majority runs without its disks: etcd's data disk is not mounted on " + beside.addresses() + ".";
+        var evidence = beside.hosts().stream()
+                .map(host -> host.address() + ": " + UnmountedDiskCause.describeMount(firstAbsentMount(host)));
+        return MOST.inCluster(summary)
+                .shownBy(evidence.map(text -> Clue.read(seen.at(), text)).toList())
                 .meaning("These members may have begun empty. The cluster's real data may lie on the disks.")
-                .curedBy(
-                        new Cure.ByHand("On " + beside.hosts().getFirst().address()
-                                + ", mount that disk read-only at another place, and look for member/snap/db on it."),
-                        new Cure.ByHand(
-                                "If the data is there, stop etcd on every host, mount the disks and start etcd again."
-                                        + " The cluster then lacks what was written since the boot: that stays hidden"
-                                        + " under the mounts."),
-                        new Cure.ByHand("If it is not there, take the disks out of "
-                                + firstAbsentMount(beside.hosts().getFirst()).source() + "."));
+                .curedBy(new Cure.ByHand("On " + first.address()
+                        + ", mount that disk read-only at another place, and look for member/snap/db on it."))
+                .curedBy(new Cure.ByHand(
+                        "If the data is there, stop etcd on every host, mount the disks and start etcd again. The"
+                                + " cluster then lacks what was written since the boot: that stays hidden under the"
+                                + " mounts."))
+                .curedBy(new Cure.ByHand("If it is not there, take the disks out of "
+                        + firstAbsentMount(first).source() + "."));
     }
 
     private static Symptoms.AbsentMount firstAbsentMount(HostView.Reached host) {

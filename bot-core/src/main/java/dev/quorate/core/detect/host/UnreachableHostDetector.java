@@ -74,16 +74,16 @@ public final class UnreachableHostDetector implements Detector {
     private static Finding toFinding(HostView.Unreached host, EndpointView.Silent silent, ClusterState seen) {
         var at = host.address();
         var ofPeers = findPeerEvidence(at, seen);
+        var extent = ofPeers.isEmpty()
+                ? "The host may be down, or only cut off from me."
+                : "The other members cannot reach it either.";
         return CODE.on(at, at + " cannot be reached: neither SSH nor etcd answers there.")
                 .as(seen.health() instanceof ClusterHealth.NoQuorum ? Severity.CRITICAL : Severity.WARNING)
                 .shownBy(
                         Clue.read(seen.at(), "SSH: " + host.why() + "."),
                         Clue.read(seen.at(), "etcd: " + silent.why() + "."))
                 .shownBy(ofPeers)
-                .meaning((ofPeers.isEmpty()
-                                ? "The host may be down, or only cut off from me."
-                                : "The other members cannot reach it either.")
-                        + " Its data is probably still there, and it catches up by itself when it is back.")
+                .meaning(extent + " Its data is probably still there, and it catches up by itself when it is back.")
                 .curedBy(AbsentHostCures.advise(at, seen));
     }
 

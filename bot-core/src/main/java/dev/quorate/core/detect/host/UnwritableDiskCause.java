@@ -58,6 +58,10 @@ public final class UnwritableDiskCause implements HostCause {
     private static Finding readOnlyFinding(ObservedHost host, HostExam.FileSystem disk) {
         var errors = findKernelErrors(host);
         var cures = new HostCures(host);
+        var remount = "mount -o remount,rw " + Formats.shellWord(disk.mountPoint());
+        var repair = errors.isEmpty()
+                ? cures.repairByHand("make the disk writable again, unless dmesg shows disk errors", remount)
+                : cures.repairByHand(CHECK_DISK, "dmesg --level=err,crit");
         return READ_ONLY
                 .on(host.address(), "etcd is down on " + host.address() + " because its disk is read-only.")
                 .shownBy(host.lastStart().findEvidence(REFUSED))
@@ -65,12 +69,7 @@ public final class UnwritableDiskCause implements HostCause {
                 .shownBy(host.evidence(disk.device() + " is mounted read-only at " + disk.mountPoint() + "."))
                 .meaning("The kernel does that after disk errors, to protect the data. A new member could not write"
                         + " there either.")
-                .curedBy(
-                        errors.isEmpty()
-                                ? cures.repairByHand(
-                                        "make the disk writable again, unless dmesg shows disk errors",
-                                        "mount -o remount,rw " + Formats.shellWord(disk.mountPoint()))
-                                : cures.repairByHand(CHECK_DISK, "dmesg --level=err,crit"));
+                .curedBy(repair);
     }
 
     private static Optional<Finding> detectIoErrors(ObservedHost host) {
@@ -90,25 +89,22 @@ public final class UnwritableDiskCause implements HostCause {
     /// may only have met a disk that is writable again.
     private static Optional<Finding> detectSandbox(ObservedHost host) {
         var etcd = "etcd on " + host.address();
-        return host.lastStart()
-                .find(REFUSED)
-                .filter(_ -> !host.hasUnit(UnitFacts::stopped))
-                .flatMap(line -> {
-                    var finding = READ_ONLY
-                            .on(host.address(), etcd + " sees " + line.group(1) + " as read-only.")
-                            .shownBy(line.toEvidence())
-                            .meaning(HostCures.DATA_IS_FINE)
-                            .curedBy(new HostCures(host)
-                                    .editSettings("correct ProtectSystem=, ReadWritePaths= or the container's mount"));
-                    return new LoggedFaultCheck(host)
-                            .confirm(line.line(), finding, etcd + " saw " + line.group(1) + " as read-only.");
-                });
+        var line = host.lastStart().find(REFUSED).orElse(null);
+        if (line == null || host.hasUnit(UnitFacts::stopped)) {
+            return Optional.empty();
+        }
+        var finding = READ_ONLY
+                .on(host.address(), etcd + " sees " + line.group(1) + " as read-only.")
+                .shownBy(line.toEvidence())
+                .meaning(HostCures.DATA_IS_FINE)
+                .curedBy(new HostCures(host)
+                        .editSettings("correct ProtectSystem=, ReadWritePaths= or the container's mount"));
+        return new LoggedFaultCheck(host)
+                .confirm(line.line(), finding, etcd + " saw " + line.group(1) + " as read-only.");
     }
 
     private static List<Clue> findKernelErrors(ObservedHost host) {
-        return new StartLog(host.log().stream()
-                        .filter(line -> line.source() == Source.KERNEL)
-                        .toList())
-                .findEvidence(OF_KERNEL);
+        var lines = host.log().stream().filter(line -> line.source() == Source.KERNEL);
+        return new StartLog(lines.toList()).findEvidence(OF_KERNEL);
     }
 }

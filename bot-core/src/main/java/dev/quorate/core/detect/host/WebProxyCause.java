@@ -1,7 +1,6 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.detect.facts.HostCause;
-import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -31,16 +30,12 @@ public final class WebProxyCause implements HostCause {
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
+        var edit = "add the hosts of all members to the variable NO_PROXY";
         return host.unit()
                 .flatMap(unit -> unit.startEnvironment().keySet().stream()
                         .filter(VARIABLE.asMatchPredicate())
                         .findFirst())
-                .flatMap(variable -> new StartErrorMatcher(host)
-                        .find(
-                                FAILED,
-                                PROXIED,
-                                _ -> "it calls the other members through the web proxy in " + variable,
-                                _ -> new HostCures(host)
-                                        .editSettings("add the hosts of all members to the variable NO_PROXY")));
+                .map(variable -> "it calls the other members through the web proxy in " + variable)
+                .flatMap(why -> new StartErrorMatcher(host).findBadSetting(FAILED, PROXIED, why, edit));
     }
 }

@@ -55,21 +55,19 @@ public final class WrongOwnerCause implements HostCause {
     }
 
     private static Finding toFinding(ObservedHost host, DataDirectory data, String strangers) {
-        return CODE.on(
-                        host.address(),
-                        data.path() + " on " + host.address() + " belongs to " + strangers
-                                + ", and etcd runs as the user " + host.user() + ", who may not write there.")
+        var at = host.address();
+        var user = host.user();
+        var summary = data.path() + " on " + at + " belongs to " + strangers + ", and etcd runs as the user " + user
+                + ", who may not write there.";
+        var finding = CODE.on(at, summary)
                 .shownBy(host.lastStart().findEvidence(DENIED))
-                .meaning("Only the owner is wrong, so the member needs no replacement for that.")
-                .curedBy(
-                        host.isMember() && host.hasWal()
-                                ? List.of(new Cure.Command(
-                                        "Give the data back to the user " + host.user() + " and start etcd.",
-                                        BotCommand.fixOwner(host.address())))
-                                : new HostCures(host)
-                                        .repairByHand(
-                                                "give the directory to " + host.user(),
-                                                "chown -R " + host.user() + ": " + data.path()));
+                .meaning("Only the owner is wrong, so the member needs no replacement for that.");
+        if (host.isMember() && host.hasWal()) {
+            var words = "Give the data back to the user " + user + " and start etcd.";
+            return finding.curedBy(new Cure.Command(words, BotCommand.fixOwner(at)));
+        }
+        var chown = "chown -R " + user + ": " + data.path();
+        return finding.curedBy(new HostCures(host).repairByHand("give the directory to " + user, chown));
     }
 
     private static boolean isOwnerOnly(String mode) {

@@ -2,7 +2,6 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.facts.HostCause;
-import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -43,23 +42,18 @@ public final class WrongVersionCause implements HostCause {
     @Override
     public Optional<Finding> detect(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
-        var cures = new HostCures(host);
         var installed = host.etcdVersion().map(version -> "etcd " + version).orElse("the installed etcd");
         var needed = host.seen().answered().stream()
                 .map(view -> view.status().version())
                 .max(Version::compareTo)
                 .map(version -> "etcd " + version + ", which the other members run")
                 .orElse("the version of etcd that ran there before");
-        return errors.find(
-                        NEWER,
-                        DOWNGRADED,
-                        _ -> "its data is from a newer version than " + installed,
-                        _ -> cures.repairByHand("install " + needed))
-                .or(() -> errors.find(
+        var why = "its data is from a newer version than " + installed;
+        return errors.findHostFault(NEWER, DOWNGRADED, why, "install " + needed)
+                .or(() -> errors.findHostFault(
                         FATAL,
                         UPGRADED,
-                        _ -> installed + " refuses something that 3.5 left in the data",
-                        _ -> cures.repairByHand(
-                                "go back to the latest etcd 3.5. Run quorate check-upgrade before you try again")));
+                        installed + " refuses something that 3.5 left in the data",
+                        "go back to the latest etcd 3.5. Run quorate check-upgrade before you try again"));
     }
 }

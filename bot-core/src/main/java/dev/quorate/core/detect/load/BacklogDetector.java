@@ -64,11 +64,9 @@ public final class BacklogDetector implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
-                .flatMap(member ->
-                        detectDefrag(member)
-                                .or(() -> detectApplyLag(member))
-                                .or(() -> detectFollowerLag(member))
-                                .stream())
+                .map(member ->
+                        detectDefrag(member).or(() -> detectApplyLag(member)).or(() -> detectFollowerLag(member)))
+                .flatMap(Optional::stream)
                 .toList();
     }
 
@@ -79,21 +77,19 @@ public final class BacklogDetector implements Detector {
                 .map(flag -> flag > 0)
                 .orElse(open && member.isRunning() && !member.isServing());
         var isStuck = open && log.getLast().at().plus(STUCK).isBefore(member.hostTime());
-        return Optional.of(member)
-                .filter(_ -> underWay)
-                .map(_ -> DEFRAGMENTING
-                        .on(
-                                member.host(),
-                                member.host() + " is being defragmented" + (isStuck ? ", for too long." : "."))
-                        .as(isStuck ? Severity.WARNING : Severity.NOTE)
-                        .shownBy(
-                                open
-                                        ? Clue.logged(log.getLast())
-                                        : member.sampleEvidence(Metric.DEFRAGMENTING.word() + " is 1."))
-                        .meaning("It answers no client until that ends, and still counts for the quorum.")
-                        .curedBy(new Cure.ByHand(
-                                "Wait: it takes some seconds for a GB on a quick disk. Do not restart it, and"
-                                        + " defragment no other member meanwhile.")));
+        if (!underWay) {
+            return Optional.empty();
+        }
+        var host = member.host();
+        var evidence =
+                open ? Clue.logged(log.getLast()) : member.sampleEvidence(Metric.DEFRAGMENTING.word() + " is 1.");
+        return Optional.of(DEFRAGMENTING
+                .on(host, host + " is being defragmented" + (isStuck ? ", for too long." : "."))
+                .as(isStuck ? Severity.WARNING : Severity.NOTE)
+                .shownBy(evidence)
+                .meaning("It answers no client until that ends, and still counts for the quorum.")
+                .curedBy(new Cure.ByHand("Wait: it takes some seconds for a GB on a quick disk. Do not restart it, and"
+                        + " defragment no other member meanwhile.")));
     }
 
     /// Whether the finding only describes the silence of a member that one of `all` shows to be defragmenting.
@@ -131,35 +127,29 @@ public final class BacklogDetector implements Detector {
 
     /// Two members are never read at one moment. So the follower's later figure is held against the leader's earlier.
     private static Optional<Finding> detectFollowerLag(ObservedMember member) {
-        var leader = member.others().stream().filter(ObservedMember::isLeader).findFirst();
-        var follows = leader.isPresent()
-                && member.status()
-                        .map(EndpointView.Status::leader)
-                        .equals(leader.get().id());
+        var leader = member.others().stream()
+                .filter(ObservedMember::isLeader)
+                .findFirst()
+                .orElse(null);
         var own = member.latestValue(Metric.COMMITTED);
-        if (!follows || own.isEmpty()) {
+        var followed = member.status().map(EndpointView.Status::leader);
+        if (leader == null || !followed.equals(leader.id()) || own.isEmpty()) {
             return Optional.empty();
         }
-        var behind = leader.orElseThrow()
-                        .status()
-                        .map(EndpointView.Status::raftIndex)
-                        .orElse(0L)
-                - own.get();
+        var behind = leader.status().map(EndpointView.Status::raftIndex).orElse(0L) - own.get();
         if (behind < FAR_BEHIND) {
             return Optional.empty();
         }
-        var gains = member.increaseOf(Metric.COMMITTED) > leader.orElseThrow().increaseOf(Metric.COMMITTED);
+        var gains = member.increaseOf(Metric.COMMITTED) > leader.increaseOf(Metric.COMMITTED);
         var learner = member.status().filter(EndpointView.Status::learner).isPresent();
-        return Optional.of(FOLLOWER.on(
-                        member.host(),
-                        member.host() + " lags behind the leader" + (gains ? ", and is catching up." : "."))
+        var summary = member.host() + " lags behind the leader" + (gains ? ", and is catching up." : ".");
+        return Optional.of(FOLLOWER.on(member.host(), summary)
                 .as(learner ? Severity.NOTE : Severity.WARNING)
-                .shownBy(member.sampleEvidence("It lacks at least " + Formats.thousands(behind) + " entries that "
-                        + leader.orElseThrow().host() + " has."))
+                .shownBy(member.sampleEvidence(
+                        "It lacks at least " + Formats.thousands(behind) + " entries that " + leader.host() + " has."))
                 .meaning("Its reads wait or are stale. If another member fails now, writes wait for it.")
                 .curedBy(
                         new Cure.ByHand("Wait, and restart no other member meanwhile. If the gap does not shrink, check"
-                                + " its disk and its link to "
-                                + leader.orElseThrow().host() + ".")));
+                                + " its disk and its link to " + leader.host() + ".")));
     }
 }

@@ -71,24 +71,21 @@ public final class CpuStarvationDetector implements Detector {
                         ? "etcd on " + host + " gets too little CPU: its heartbeats are late, and its disk is quick."
                         : "etcd on " + host
                                 + " sends its heartbeats late. Either it gets too little CPU, or its disk is slow.";
+        var checkPressure = new Cure.ByHand(
+                "On " + host + ", see which of the two is under pressure, and who uses the CPU. A"
+                        + " high \"st\" in top means that the hypervisor takes it.",
+                "grep some /proc/pressure/cpu /proc/pressure/io",
+                "top -b -n 1 | head -n 15");
         return STARVED.on(host, summary)
                 .shownBy(throttling.map(limit -> Clue.read(member.seen().at(), describeLimit(limit))).stream()
                         .toList())
-                .shownBy(ObservedMember.lastAsEvidence(member.searchLog(LATE)))
+                .shownBy(member.logEvidence(LATE))
                 .shownBy(describeLateBeats(member).map(member::sampleEvidence).stream()
                         .toList())
                 .meaning("Its requests are slow, and it may seem down."
                         + new ElectionHistory(member.seen()).describeElections())
                 .curedBy(ElectionHistory.adviseLeaderMove(member))
-                .curedBy(
-                        throttling.isPresent()
-                                ? adviseLiftingLimit(member)
-                                : new Cure.ByHand(
-                                        "On " + host
-                                                + ", see which of the two is under pressure, and who uses the CPU. A"
-                                                + " high \"st\" in top means that the hypervisor takes it.",
-                                        "grep some /proc/pressure/cpu /proc/pressure/io",
-                                        "top -b -n 1 | head -n 15"));
+                .curedBy(throttling.isPresent() ? adviseLiftingLimit(member) : checkPressure);
     }
 
     private static String describeLimit(HostExam.Throttling limit) {

@@ -64,15 +64,12 @@ record ElectionHistory(ClusterState seen) {
     /// Whether the leader has stayed for longer than the elections went on: for one to five minutes.
     boolean isCalm() {
         var times = findLines(ELECTED).map(LogLine::at).sorted().toList();
-        return countBetweenSamples() == 0
-                && (times.isEmpty()
-                        || times.getLast()
-                                .plusSeconds(Math.clamp(
-                                        Duration.between(times.getFirst(), times.getLast())
-                                                .toSeconds(),
-                                        60,
-                                        ObservedMember.LATELY.toSeconds()))
-                                .isBefore(seen.at()));
+        if (times.isEmpty()) {
+            return countBetweenSamples() == 0;
+        }
+        var lasted = Duration.between(times.getFirst(), times.getLast()).toSeconds();
+        var calmAt = times.getLast().plusSeconds(Math.clamp(lasted, 60, ObservedMember.LATELY.toSeconds()));
+        return countBetweenSamples() == 0 && calmAt.isBefore(seen.at());
     }
 
     List<Clue> lastElection() {
@@ -114,11 +111,8 @@ record ElectionHistory(ClusterState seen) {
     /// Offers to move the lead if this member has it, can be asked to hand it over, and another is well.
     static List<Cure> adviseLeaderMove(ObservedMember slow) {
         return slow.others().stream()
-                .filter(other -> slow.isLeader()
-                        && slow.isAnswering()
-                        && other.isServing()
-                        && !SlowDiskDetector.isAffected(other)
-                        && !CpuStarvationDetector.isAffected(other))
+                .filter(other -> slow.isLeader() && slow.isAnswering() && other.isServing())
+                .filter(other -> !SlowDiskDetector.isAffected(other) && !CpuStarvationDetector.isAffected(other))
                 .min(Comparator.comparing(other -> other.allTimes(Metric.WAL_FSYNC)
                         .map(Histogram::mostExceed)
                         .orElse(SPAN)))

@@ -48,6 +48,7 @@ public final class FlappingLeaderDetector implements Detector {
         var calm = electionHistory.isCalm();
         var old = seen.answered().stream()
                 .anyMatch(view -> !view.status().version().isAtLeast(3, 5, 0));
+        var preVote = old ? " Also set --pre-vote, so that a member that was cut off cannot depose the leader." : "";
         return List.of(FLAPS.inCluster((calm ? "The leader has changed often." : "The leader keeps changing.")
                         + electionHistory.describeElections())
                 .as(calm ? Severity.NOTE : Severity.WARNING)
@@ -59,9 +60,6 @@ public final class FlappingLeaderDetector implements Detector {
                                 + " network or a restart."))
                 .curedBy(new Cure.ByHand("To ease it, raise "
                         + members.getFirst().locateSetting("election-timeout") + " on every member."
-                        + (old
-                                ? " Also set --pre-vote, so that a member that was cut off cannot depose the"
-                                        + " leader."
-                                : ""))));
+                        + preVote)));
     }
 }

@@ -13,13 +13,12 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// What clients do to a member: huge reads, watches that they do not drain, leases that they never give back.
 public final class HeavyClientDetector implements Detector {
@@ -65,15 +64,14 @@ public final class HeavyClientDetector implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         var members = ObservedMember.all(seen);
-        return Stream.of(
-                        members.stream().flatMap(member -> detectHugeReads(member).stream()),
-                        members.stream().flatMap(member -> detectSlowWatchers(member).stream()),
-                        members.stream()
-                                .max(Comparator.comparingLong(HeavyClientDetector::countOpenLeases))
-                                .flatMap(HeavyClientDetector::detectLeaseLeak)
-                                .stream())
-                .flatMap(found -> found)
-                .toList();
+        var found = new ArrayList<Finding>();
+        members.forEach(member -> detectHugeReads(member).ifPresent(found::add));
+        members.forEach(member -> detectSlowWatchers(member).ifPresent(found::add));
+        members.stream()
+                .max(Comparator.comparingLong(HeavyClientDetector::countOpenLeases))
+                .flatMap(HeavyClientDetector::detectLeaseLeak)
+                .ifPresent(found::add);
+        return found;
     }
 
     private record RangeRead(LogLine line, String prefix, Optional<String> client, long keys, long bytes) {
@@ -104,13 +102,12 @@ public final class HeavyClientDetector implements Detector {
                 .map(RangeRead::of)
                 .filter(RangeRead::isHuge)
                 .toList();
-        return reads.stream()
-                .collect(Collectors.groupingBy(
-                        read -> List.of(read.prefix(), read.client().isPresent()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .values()
-                .stream()
+        var groups = new LinkedHashMap<List<Object>, List<RangeRead>>();
+        for (var read : reads) {
+            groups.computeIfAbsent(List.of(read.prefix(), read.client().isPresent()), _ -> new ArrayList<>())
+                    .add(read);
+        }
+        return groups.values().stream()
                 .filter(alike -> alike.size() >= REPEATED)
                 .max(Comparator.comparingLong(
                         alike -> alike.stream().mapToLong(RangeRead::bytes).sum()))
@@ -127,23 +124,22 @@ public final class HeavyClientDetector implements Detector {
                 .toList();
         var who = clients.isEmpty() ? "a client" : Amounts.list(clients);
         var what = last.prefix().isEmpty() ? "all keys" : "the keys from " + Formats.printable(last.prefix());
+        var evidence = alike.size() + " such reads in the last " + ObservedMember.LATELY.toMinutes()
+                + " minutes. The last had " + Formats.thousands(last.keys()) + " keys and "
+                + Amounts.bytes(last.bytes()) + ".";
+        var cure = clients.isEmpty()
+                ? new Cure.ByHand(
+                        "The log names no client. On " + member.host() + ", see who receives most."
+                                + " Have that client page its reads, or watch instead.",
+                        socketListCommand(member, "-i"))
+                : new Cure.ByHand("Have the client on " + who + " page its reads, or watch instead.");
         return HUGE_READS
                 .on(member.host(), member.host() + " serves huge reads of " + what + " to " + who + ".")
                 .as(member.isRunning() ? Severity.WARNING : Severity.NOTE)
-                .shownBy(Clue.read(
-                        last.line().at(),
-                        alike.size() + " such reads in the last " + ObservedMember.LATELY.toMinutes()
-                                + " minutes. The last had " + Formats.thousands(last.keys()) + " keys and "
-                                + Amounts.bytes(last.bytes()) + "."))
+                .shownBy(Clue.read(last.line().at(), evidence))
                 .shownBy(Clue.logged(last.line()))
                 .meaning("etcd builds each answer in memory. Other requests wait, and it may be OOM-killed.")
-                .curedBy(
-                        clients.isEmpty()
-                                ? new Cure.ByHand(
-                                        "The log names no client. On " + member.host() + ", see who receives most."
-                                                + " Have that client page its reads, or watch instead.",
-                                        socketListCommand(member, "-i"))
-                                : new Cure.ByHand("Have the client on " + who + " page its reads, or watch instead."));
+                .curedBy(cure);
     }
 
     private static Optional<Finding> detectSlowWatchers(ObservedMember member) {
@@ -156,12 +152,9 @@ public final class HeavyClientDetector implements Detector {
         }
         return Optional.of(SLOW_WATCHERS
                 .on(member.host(), "Watchers on " + member.host() + " do not keep up with their events.")
-                .shownBy(member.sampleEvidence(Formats.thousands(
-                                member.latestValue(Metric.SLOW_WATCHERS).orElse(0L)) + " of "
-                        + Formats.thousands(member.latestValue(Metric.WATCHERS).orElse(0L))
-                        + " watchers are behind, and "
-                        + Formats.thousands(
-                                member.latestValue(Metric.PENDING_EVENTS).orElse(0L)) + " events wait."))
+                .shownBy(member.sampleEvidence(formatValue(member, Metric.SLOW_WATCHERS) + " of "
+                        + formatValue(member, Metric.WATCHERS) + " watchers are behind, and "
+                        + formatValue(member, Metric.PENDING_EVENTS) + " events wait."))
                 .meaning("These clients see changes late, and have to start over after the next compaction.")
                 .curedBy(new Cure.ByHand(
                         "On " + member.host() + ", list the clients. Suspect one that hangs, or has a"
@@ -184,14 +177,16 @@ public final class HeavyClientDetector implements Detector {
         return Optional.of(LEASES.inCluster("Clients hold at least " + Formats.thousands(open) + " leases"
                         + (grows ? ", and the number grows." : "."))
                 .as(grows ? Severity.WARNING : Severity.NOTE)
-                .shownBy(member.sampleEvidence("Since its start, " + member.host() + " has seen "
-                        + Formats.thousands(
-                                member.latestValue(Metric.LEASES_GRANTED).orElse(0L)) + " leases granted and "
-                        + Formats.thousands(
-                                member.latestValue(Metric.LEASES_REVOKED).orElse(0L)) + " ended."))
+                .shownBy(member.sampleEvidence(
+                        "Since its start, " + member.host() + " has seen " + formatValue(member, Metric.LEASES_GRANTED)
+                                + " leases granted and " + formatValue(member, Metric.LEASES_REVOKED) + " ended."))
                 .meaning("Each costs memory, and each new leader renews them all.")
                 .curedBy(new Cure.ByHand("Find their owner by their keys, with etcdctl's \"lease list\" and \"lease"
                         + " timetolive --keys\". Do not revoke them blindly: that deletes their keys.")));
+    }
+
+    private static String formatValue(ObservedMember member, Metric metric) {
+        return Formats.thousands(member.latestValue(metric).orElse(0L));
     }
 
     private static String socketListCommand(ObservedMember member, String flag) {

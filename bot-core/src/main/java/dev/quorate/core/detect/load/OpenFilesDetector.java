@@ -58,25 +58,25 @@ public final class OpenFilesDetector implements Detector {
             return Optional.empty();
         }
         var host = member.host();
+        var limit = member.unit()
+                .filter(unit -> unit.container().isEmpty())
+                .map(unit -> "LimitNOFILE of " + unit.name())
+                .orElse("etcd's limit of open files");
+        var port = member.view().endpoint().port();
         return Optional.of(EXHAUSTED
                 .on(host, "etcd on " + host + " is running out of file descriptors.")
                 .as(member.isAnswering() ? Severity.WARNING : Severity.CRITICAL)
                 .shownBy(Clue.read(
                         member.seen().at(), Formats.thousands(open) + " of " + Formats.thousands(most) + " are open."))
-                .shownBy(ObservedMember.lastAsEvidence(member.searchLog(COMPLAINT)))
+                .shownBy(member.logEvidence(COMPLAINT))
                 .meaning("etcd keeps the last " + RESERVED
                         + " for itself, so new clients hang before the limit is reached. Connected clients go on.")
                 .curedBy(new Cure.ByHand(
                         "On " + host + ", count the connections of each client, and restart one that leaks them.",
-                        "ss -Htn state established '( sport = :"
-                                + member.view().endpoint().port()
+                        "ss -Htn state established '( sport = :" + port
                                 + " )' | awk '{ sub(/:[0-9]+$/, \"\", $4); print $4 }' | sort | uniq -c | sort"
                                 + " -rn | head"))
-                .curedBy(new Cure.ByHand("If they are all needed, raise "
-                        + member.unit()
-                                .filter(unit -> unit.container().isEmpty())
-                                .map(unit -> "LimitNOFILE of " + unit.name())
-                                .orElse("etcd's limit of open files")
-                        + ", and restart one member after the other.")));
+                .curedBy(new Cure.ByHand(
+                        "If they are all needed, raise " + limit + ", and restart one member after the other.")));
     }
 }

@@ -76,7 +76,7 @@ public final class PacketDropDetector implements Detector {
 
     /// To a host that is gone, all connections fall silent together.
     private static Optional<StuckLink> findStuckLink(ObservedMember from, ObservedMember to) {
-        var addresses = to.inspection().map(HostExam::addresses).orElse(List.of());
+        var addresses = to.addresses();
         var all = from.inspection().map(HostExam::connections).orElse(List.of()).stream()
                 .filter(one -> one.peer().equals(to.host().value()) || addresses.contains(one.peer()))
                 .toList();
@@ -98,18 +98,15 @@ public final class PacketDropDetector implements Detector {
         var to = stuck.to().host();
         var connection = stuck.connection();
         var payload = connection.mtu() - (connection.peer().contains(":") ? HEADERS_6 : HEADERS_4);
-        return DROPPED.on(
-                        stuck.affectedMember().host(),
-                        "The network drops large packets from " + from + " to " + to + ", while small ones pass.")
-                .shownBy(Clue.read(
-                        stuck.from().seen().at(),
-                        from + " has waited " + Amounts.duration(connection.silence()) + " for "
-                                + Formats.thousands(connection.bytesInFlight())
-                                + " bytes to arrive, and another connection to " + to + " works. Its MTU there is "
-                                + connection.mtu() + "."))
+        var at = stuck.affectedMember().host();
+        var evidence = from + " has waited " + Amounts.duration(connection.silence()) + " for "
+                + Formats.thousands(connection.bytesInFlight())
+                + " bytes to arrive, and another connection to " + to + " works. Its MTU there is "
+                + connection.mtu() + ".";
+        return DROPPED.on(at, "The network drops large packets from " + from + " to " + to + ", while small ones pass.")
+                .shownBy(Clue.read(stuck.from().seen().at(), evidence))
                 .meaning("The usual cause is an MTU that is too large for a link on the way. Neither a restart nor a"
-                        + " new member on "
-                        + stuck.affectedMember().host() + " helps. It catches up by itself when the packets pass.")
+                        + " new member on " + at + " helps. It catches up by itself when the packets pass.")
                 .curedBy(new Cure.ByHand(
                         "On " + from
                                 + ", lower the size after -s until this ping gets answers. Then lower the MTU of both"

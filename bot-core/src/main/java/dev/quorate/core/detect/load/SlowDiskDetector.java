@@ -64,6 +64,8 @@ public final class SlowDiskDetector implements Detector {
                 .filter(SlowDiskDetector::isAffected)
                 .count();
         var most = 2 * slow >= seen.endpoints().size();
+        var ease = new Cure.ByHand("Until then, elections get rarer if you raise "
+                + member.locateSetting("election-timeout") + " to 5000 on every member.");
         return SLOW.on(member.host(), "The disk of " + member.host() + " is slow: etcd waits for fsync.")
                 .as(rateSeverity(member))
                 .shownBy(findEvidence(member))
@@ -78,11 +80,7 @@ public final class SlowDiskDetector implements Detector {
                                 + " nothing does, etcd needs a faster disk.",
                         "cat /proc/pressure/io",
                         "iostat -dx 2 3"))
-                .curedBy(
-                        most
-                                ? List.of(new Cure.ByHand("Until then, elections get rarer if you raise "
-                                        + member.locateSetting("election-timeout") + " to 5000 on every member."))
-                                : List.of());
+                .curedBy(most ? List.of(ease) : List.of());
     }
 
     /// Stalls that have ended and have cost no leader, as during a defragmentation, are only a note.
@@ -149,10 +147,8 @@ public final class SlowDiskDetector implements Detector {
                 && usual.compareTo(NOTICEABLE) >= 0
                 && !others.isEmpty()
                 && others.stream()
-                        .allMatch(other -> other.mostExceed()
-                                        .multipliedBy(TIMES_THE_OTHERS)
-                                        .compareTo(usual)
-                                <= 0);
+                        .map(other -> other.mostExceed().multipliedBy(TIMES_THE_OTHERS))
+                        .allMatch(limit -> limit.compareTo(usual) <= 0);
         return standsOut ? Optional.of(text + " The other members are many times faster.") : Optional.empty();
     }
 

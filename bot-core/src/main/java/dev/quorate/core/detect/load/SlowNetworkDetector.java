@@ -77,7 +77,7 @@ public final class SlowNetworkDetector implements Detector {
         return links.isEmpty() ? List.of() : List.of(toFinding(links, members));
     }
 
-    private record SlowLink(ObservedMember one, ObservedMember other, Clue clue, boolean isQuickNow) {
+    private record SlowLink(ObservedMember one, ObservedMember other, Clue evidence, boolean isQuickNow) {
         List<ObservedMember> ends() {
             return List.of(one, other);
         }
@@ -89,17 +89,15 @@ public final class SlowNetworkDetector implements Detector {
                 .filter(member -> links.size() > 1
                         && links.stream().allMatch(link -> link.ends().contains(member)))
                 .findFirst();
-        var summary = "The network is slow or loses packets "
-                + Amounts.list(links.stream()
-                        .map(link -> "between " + link.one().host() + " and "
-                                + link.other().host())
-                        .toList())
-                + ".";
+        var pairs = links.stream()
+                .map(link ->
+                        "between " + link.one().host() + " and " + link.other().host());
+        var summary = "The network is slow or loses packets " + Amounts.list(pairs.toList()) + ".";
         var isQuickNow = links.stream().allMatch(SlowLink::isQuickNow);
         return common.map(member -> SLOW.on(member.host(), summary).curedBy(ElectionHistory.adviseLeaderMove(member)))
                 .orElseGet(() -> SLOW.inCluster(summary))
                 .as(isQuickNow ? Severity.NOTE : Severity.WARNING)
-                .shownBy(links.stream().map(SlowLink::clue).limit(3).toList())
+                .shownBy(links.stream().map(SlowLink::evidence).limit(3).toList())
                 .meaning((isQuickNow
                                 ? "Quorum reads are quick now, so this may be over."
                                 : "Writes and quorum reads that cross it wait.")
@@ -115,13 +113,8 @@ public final class SlowNetworkDetector implements Detector {
     /// etcd reports a moving average, which one probe that hung in an outage keeps high for minutes. A read through
     /// the quorum takes a round trip to the leader now.
     private static boolean isQuick(ObservedMember member) {
-        return member.isServing()
-                && member.view()
-                                .evidence()
-                                .took()
-                                .multipliedBy(ROUND_TRIPS_PER_TIMEOUT)
-                                .compareTo(electionTimeout(member))
-                        < 0;
+        var took = member.view().evidence().took();
+        return member.isServing() && took.multipliedBy(ROUND_TRIPS_PER_TIMEOUT).compareTo(electionTimeout(member)) < 0;
     }
 
     /// etcd measures a round trip only every 30 s, so few windows have one.
@@ -168,17 +161,20 @@ public final class SlowNetworkDetector implements Detector {
                         && lines.getLast().at().plus(JUST_NOW).isAfter(from.hostTime()))
                 .findFirst()
                 .map(lines -> Clue.logged(lines.getLast()))
-                .or(() -> from.vitals()
-                        .gained()
-                        .flatMap(gain -> gain.of(Metric.SEND_FAILURES, peer))
-                        .filter(failed -> failed >= SEVERAL_BREAKS
-                                && from.isServing()
-                                && to.isServing()
-                                && from.wasSampledAfter(settled)
-                                && from.holdsInAllSamples(sample ->
-                                        sample.of(Metric.ACTIVE_PEERS, peer).orElse(1L) > 0))
-                        .map(failed -> from.sampleEvidence(failed + " messages from " + from.host() + " to " + to.host()
-                                + " were lost in the last " + from.describeWindow() + ".")));
+                .or(() -> findSendFailures(from, to, settled));
+    }
+
+    private static Optional<Clue> findSendFailures(ObservedMember from, ObservedMember to, Instant settled) {
+        var peer = to.id().orElseThrow();
+        return from.vitals()
+                .gained()
+                .flatMap(gain -> gain.of(Metric.SEND_FAILURES, peer))
+                .filter(failed -> failed >= SEVERAL_BREAKS && from.isServing() && to.isServing())
+                .filter(_ -> from.wasSampledAfter(settled)
+                        && from.holdsInAllSamples(
+                                sample -> sample.of(Metric.ACTIVE_PEERS, peer).orElse(1L) > 0))
+                .map(failed -> from.sampleEvidence(failed + " messages from " + from.host() + " to " + to.host()
+                        + " were lost in the last " + from.describeWindow() + "."));
     }
 
     private static Duration electionTimeout(ObservedMember member) {

@@ -56,14 +56,13 @@ public final class ClientUrlDetector implements Detector {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return List.of();
         }
+        var urls = new AdvertisedClientUrls(seen);
         var all = clear.healthyVoters().stream()
                 .filter(Member::started)
                 .sorted(Comparator.comparing(Member::where))
                 .flatMap(member -> seen.answeringAs(member.id()).stream()
                         .map(view -> new AdvertisedUrls(
-                                member,
-                                new ObservedMember(seen, clear, view),
-                                new AdvertisedClientUrls(seen).advertisedBy(member))))
+                                member, new ObservedMember(seen, clear, view), urls.advertisedBy(member))))
                 .toList();
         var wrong = all.stream().filter(one -> one.findFault(all).isPresent()).toList();
         if (wrong.isEmpty()) {
@@ -71,44 +70,38 @@ public final class ClientUrlDetector implements Detector {
         }
         var finding = WRONG.inCluster("Clients cannot reach " + listHosts(wrong) + " through the member list.")
                 .shownBy(wrong.stream()
-                        .map(one -> Clue.read(
-                                seen.at(),
-                                one.member().where() + " advertises "
-                                        + one.findFault(all).orElseThrow() + "."))
+                        .map(one -> one.member().where() + " advertises "
+                                + one.findFault(all).orElseThrow() + ".")
+                        .map(fault -> Clue.read(seen.at(), fault))
                         .toList())
                 .meaning(CLIENTS + " are affected. Clients with fixed endpoints are not, and the data is safe.");
         // A member that is down comes first, and no other can be restarted meanwhile.
-        return List.of(
-                all.size() < clear.voters().size()
-                        ? finding.as(Severity.NOTE)
-                        : finding.curedBy(adviseCorrection(wrong, all)));
+        var isAnyDown = all.size() < clear.voters().size();
+        return List.of(isAnyDown ? finding.as(Severity.NOTE) : finding.curedBy(adviseCorrection(wrong, all)));
     }
 
     private static Optional<Finding> detectForeignUrls(List<AdvertisedUrls> all) {
         var foreign = all.stream()
                 .filter(one -> !one.urls().isEmpty() && one.urls().stream().allMatch(one::isForeign))
                 .toList();
-        return foreign.stream()
-                .findFirst()
-                .map(first -> UNCONFIRMED
-                        .inCluster("The client URLs of " + listHosts(foreign)
-                                + " name addresses that are not on the host, such as "
-                                + first.urls().getFirst() + ".")
-                        .meaning("That is right behind NAT or a load balancer. " + CLIENTS
-                                + " fail if these are old addresses."));
+        if (foreign.isEmpty()) {
+            return Optional.empty();
+        }
+        var summary = "The client URLs of " + listHosts(foreign) + " name addresses that are not on the host, such as "
+                + foreign.getFirst().urls().getFirst() + ".";
+        var meaning = "That is right behind NAT or a load balancer. " + CLIENTS + " fail if these are old addresses.";
+        return Optional.of(UNCONFIRMED.inCluster(summary).meaning(meaning));
     }
 
     private static List<Cure> adviseCorrection(List<AdvertisedUrls> wrong, List<AdvertisedUrls> all) {
         var cures = new ArrayList<Cure>();
         wrong.stream().filter(one -> !one.isCorrected(all)).forEach(one -> cures.add(one.adviseEdit()));
-        if (wrong.stream().allMatch(one -> one.patient().hasUnit(HostView.UnitFacts::isPod))) {
+        if (wrong.stream().allMatch(one -> one.observed().hasUnit(HostView.UnitFacts::isPod))) {
             cures.add(new Cure.ByHand("Change one host at a time, because kubelet restarts etcd at once."));
         } else {
-            cures.add(new Cure.Command(
-                    "etcd advertises the corrected URL after a restart.",
-                    wrong.size() == 1
-                            ? BotCommand.restart(wrong.getFirst().member().address())
-                            : BotCommand.RESTART_MEMBERS));
+            var first = wrong.getFirst().member().address();
+            var restart = wrong.size() == 1 ? BotCommand.restart(first) : BotCommand.RESTART_MEMBERS;
+            cures.add(new Cure.Command("etcd advertises the corrected URL after a restart.", restart));
         }
         return cures;
     }
@@ -118,7 +111,7 @@ public final class ClientUrlDetector implements Detector {
                 members.stream().map(one -> one.member().where()).distinct().toList());
     }
 
-    private record AdvertisedUrls(Member member, ObservedMember patient, List<Url> urls) {
+    private record AdvertisedUrls(Member member, ObservedMember observed, List<Url> urls) {
 
         /// Returns what it advertises and why that is of no use. One usable URL is enough.
         Optional<String> findFault(List<AdvertisedUrls> all) {
@@ -144,8 +137,8 @@ public final class ClientUrlDetector implements Detector {
             if (isOwn(url)) {
                 return findFaultOnOwnHost(url);
             }
-            if (patient.inspection()
-                    .filter(exam -> exam.lookups().unresolved().contains(url.host()))
+            if (observed.inspection()
+                    .filter(inspection -> inspection.lookups().unresolved().contains(url.host()))
                     .isPresent()) {
                 return Optional.of("and its own host cannot resolve that name");
             }
@@ -180,11 +173,11 @@ public final class ClientUrlDetector implements Detector {
                                 && (url.host().equals(dialedUrl().host())
                                         || listenUrls().stream().anyMatch(own -> own.port() == url.port())));
             }
-            var listeners = patient.inspection().map(HostExam::listeners).orElse(List.of());
-            return Optional.of("but nothing listens on that port")
-                    .filter(_ -> isOnHost(url)
-                            && listeners.stream().anyMatch(one -> one.program().startsWith("etcd"))
-                            && listeners.stream().noneMatch(one -> one.port() == url.port()));
+            var listeners = observed.inspection().map(HostExam::listeners).orElse(List.of());
+            var isClosed = isOnHost(url)
+                    && listeners.stream().anyMatch(one -> one.program().startsWith("etcd"))
+                    && listeners.stream().noneMatch(one -> one.port() == url.port());
+            return isClosed ? Optional.of("but nothing listens on that port") : Optional.empty();
         }
 
         /// An etcd that listens only on loopback is meant for local clients and tunnels. The endpoints alone do not
@@ -206,16 +199,13 @@ public final class ClientUrlDetector implements Detector {
         }
 
         private boolean hasNoLogin() {
-            return patient.seen()
-                    .host(patient.host())
-                    .filter(host -> host instanceof HostView.Unreached away
-                            && away.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
-                    .isPresent();
+            return observed.seen().host(observed.host()).orElse(null) instanceof HostView.Unreached away
+                    && away.obstacle() == HostView.Obstacle.NOT_CONFIGURED;
         }
 
         /// An address that several members advertise is a load balancer's.
         boolean isForeign(Url url) {
-            return !hostAddresses().isEmpty()
+            return !observed.addresses().isEmpty()
                     && url.host().matches("[0-9.]+")
                     && !url.address().isLocal()
                     && !isOwn(url)
@@ -229,7 +219,7 @@ public final class ClientUrlDetector implements Detector {
         }
 
         private boolean isOnHost(Url url) {
-            return hostAddresses().contains(url.host()) && !url.address().isLocal();
+            return observed.addresses().contains(url.host()) && !url.address().isLocal();
         }
 
         /// Whether only the restart is missing.
@@ -240,27 +230,22 @@ public final class ClientUrlDetector implements Detector {
 
         Cure adviseEdit() {
             var example = listenUrls().stream().findFirst().orElse(dialedUrl());
-            var reload = patient.unit().filter(unit -> !unit.isPod()).map(_ -> "systemctl daemon-reload");
-            return new Cure.ByHand(
-                    "On " + member.where() + ", set " + patient.locateSetting("advertise-client-urls")
-                            + " to a URL that clients can reach, such as "
-                            + new Url(example.scheme(), member.where(), example.port())
-                            + (reload.isPresent() ? ". Then reload systemd." : "."),
-                    reload.stream().toList());
+            var reload = observed.unit().filter(unit -> !unit.isPod()).map(_ -> "systemctl daemon-reload");
+            var words = "On " + member.where() + ", set " + observed.locateSetting("advertise-client-urls")
+                    + " to a URL that clients can reach, such as "
+                    + new Url(example.scheme(), member.where(), example.port())
+                    + (reload.isPresent() ? ". Then reload systemd." : ".");
+            return new Cure.ByHand(words, reload.stream().toList());
         }
 
         /// The configured endpoint. An observation knows it by the host of the member's peer URL.
         private Url dialedUrl() {
-            return Url.parse(patient.view().evidence().source())
-                    .orElse(patient.view().endpoint());
+            return Url.parse(observed.view().evidence().source())
+                    .orElse(observed.view().endpoint());
         }
 
         private Stream<Member> otherMembers() {
-            return patient.memberList().stream().filter(other -> !other.equals(member));
-        }
-
-        private List<String> hostAddresses() {
-            return patient.inspection().map(HostExam::addresses).orElse(List.of());
+            return observed.memberList().stream().filter(other -> !other.equals(member));
         }
 
         private List<Url> listenUrls() {
@@ -268,7 +253,7 @@ public final class ClientUrlDetector implements Detector {
         }
 
         private List<Url> readUrls(String variable) {
-            return patient.unit().map(unit -> UnitUrls.of(unit, variable)).orElse(List.of());
+            return observed.unit().map(unit -> UnitUrls.of(unit, variable)).orElse(List.of());
         }
     }
 }

@@ -39,19 +39,23 @@ public final class EvenVotersDetector implements Detector {
             return List.of();
         }
         var voters = clear.voters().size();
+        var risk = voters == 2
+                ? "Losing either one stops the cluster."
+                : "A network split in the middle stops both halves.";
         return List.of(EVEN.inCluster("The cluster has " + voters + " voters, which survive no more failures than "
                         + (voters - 1) + ".")
                 .shownBy(Clue.read(seen.at(), clear.quorum().words()))
-                .meaning(
-                        voters == 2
-                                ? "Losing either one stops the cluster."
-                                : "A network split in the middle stops both halves.")
-                .curedBy(Spares.in(seen).stream()
-                        .flatMap(host ->
-                                seen.unit(host).map(HostView.UnitFacts::memberName).filter(Address::isValid).stream()
-                                        .<Cure>map(
-                                                name -> new Cure.Command("Add a voter:", BotCommand.add(name, host))))
-                        .findFirst()
-                        .orElseGet(() -> new Cure.ByHand("Prepare another host, and ask `add member`."))));
+                .meaning(risk)
+                .curedBy(adviseAdding(seen)));
+    }
+
+    private static Cure adviseAdding(ClusterState seen) {
+        for (var host : Spares.in(seen)) {
+            var name = seen.unit(host).map(HostView.UnitFacts::memberName).filter(Address::isValid);
+            if (name.isPresent()) {
+                return new Cure.Command("Add a voter:", BotCommand.add(name.get(), host));
+            }
+        }
+        return new Cure.ByHand("Prepare another host, and ask `add member`.");
     }
 }

@@ -35,11 +35,11 @@ public final class JsonGatewayDetector implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         var off = ObservedMember.all(seen).stream()
-                .filter(member -> member.isAnswering()
-                        && !member.vitals()
-                                .gateway()
-                                .or(() -> isEnabledInSettings(member))
-                                .orElse(true))
+                .filter(ObservedMember::isAnswering)
+                .filter(member -> !member.vitals()
+                        .gateway()
+                        .or(() -> isEnabledInSettings(member))
+                        .orElse(true))
                 .toList();
         if (off.isEmpty()) {
             return List.of();
@@ -49,21 +49,18 @@ public final class JsonGatewayDetector implements Detector {
                 .toList();
         var finding = OFF.inCluster("etcd's JSON gateway is off on " + listHosts(off) + ".")
                 .meaning("Clients that use HTTP, such as Patroni, get 404 from /v3 there. gRPC clients such as etcdctl"
-                        + " and Kubernetes do not need it.")
-                .curedBy(unset.stream()
-                        .limit(1)
-                        .map(member -> new Cure.ByHand("If a client needs it, set "
-                                + member.locateSetting("enable-grpc-gateway") + " to true on " + listHosts(unset)
-                                + (member.hasUnit(HostView.UnitFacts::isPod)
-                                        ? ", on one host at a time: kubelet restarts etcd at once."
-                                        : ".")))
-                        .toList());
-        return List.of(
-                off.getFirst().hasUnit(HostView.UnitFacts::isPod)
-                        ? finding
-                        : finding.curedBy(new Cure.Command(
-                                "The setting takes effect with a restart, one member at a time:",
-                                BotCommand.RESTART_MEMBERS)));
+                        + " and Kubernetes do not need it.");
+        if (!unset.isEmpty()) {
+            var first = unset.getFirst();
+            var ending = first.hasUnit(HostView.UnitFacts::isPod)
+                    ? ", on one host at a time: kubelet restarts etcd at once."
+                    : ".";
+            finding = finding.curedBy(new Cure.ByHand("If a client needs it, set "
+                    + first.locateSetting("enable-grpc-gateway") + " to true on " + listHosts(unset) + ending));
+        }
+        var restart = new Cure.Command(
+                "The setting takes effect with a restart, one member at a time:", BotCommand.RESTART_MEMBERS);
+        return List.of(off.getFirst().hasUnit(HostView.UnitFacts::isPod) ? finding : finding.curedBy(restart));
     }
 
     /// Whether the next start would serve it.

@@ -57,10 +57,8 @@ public final class LearnerDetector implements Detector {
         var at = url.address();
         var remove = BotCommand.remove(learner.id());
         if (clear.health().get(learner.id()) instanceof ClusterHealth.Down(var why)) {
-            return STUCK.on(
-                            at,
-                            "The learner at " + at
-                                    + (learner.started() ? " is down." : " was added and has never started."))
+            var state = learner.started() ? " is down." : " was added and has never started.";
+            return STUCK.on(at, "The learner at " + at + state)
                     .shownBy(Clue.read(
                             seen.at(), "The member list has learner " + learner.id() + " at " + url + ": " + why + "."))
                     .meaning(MEANING)
@@ -68,26 +66,22 @@ public final class LearnerDetector implements Detector {
         }
         var caughtUp = new ClusterCheck.CaughtUp(url, ClusterCheck.CaughtUp.CLOSE_ENOUGH).on(seen);
         if (caughtUp instanceof Verdict.Not(var why, _)) {
+            var readLog = new Cure.Command(
+                    "Look again in a minute. If the gap has not shrunk, read its log:", BotCommand.logs(at));
             return STUCK.on(at, "The learner at " + at + " has not caught up.")
                     .shownBy(Clue.read(seen.at(), why))
                     .meaning(MEANING)
-                    .curedBy(
-                            new Cure.Command(
-                                    "Look again in a minute. If the gap has not shrunk, read its log:",
-                                    BotCommand.logs(at)),
-                            new Cure.Command("If nobody needs it, remove it:", remove));
+                    .curedBy(readLog, new Cure.Command("If nobody needs it, remove it:", remove));
         }
         var finding = IN_SYNC.on(at, at + " is a learner with all data, and was never promoted.")
                 .shownBy(Clue.read(seen.at(), ((Verdict.Holds) caughtUp).proof()))
                 .meaning(MEANING);
-        var objection = Guard.objection(new Change.Promote(url), clear, url);
+        var voters = clear.healthyVoters().size() + 1;
+        var promote = Guard.objection(new Change.Promote(url), clear, url)
+                .<Cure>map(found -> new Cure.ByHand("It cannot be promoted now. " + found.why()))
+                .orElseGet(() -> new Cure.Command(
+                        "Give it its vote. That makes " + voters + " healthy voters:", BotCommand.promote(at)));
         return finding.curedBy(
-                objection
-                        .<Cure>map(found -> new Cure.ByHand("It cannot be promoted now. " + found.why()))
-                        .orElseGet(() -> new Cure.Command(
-                                "Give it its vote. That makes "
-                                        + (clear.healthyVoters().size() + 1) + " healthy voters:",
-                                BotCommand.promote(at))),
-                new Cure.Command("If nobody needs it, remove it instead:", remove, Cure.Turn.INSTEAD));
+                promote, new Cure.Command("If nobody needs it, remove it instead:", remove, Cure.Turn.INSTEAD));
     }
 }

@@ -5,9 +5,10 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -15,6 +16,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,35 +40,29 @@ public final class LeftoverMemberDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear clear
-                ? clear.voters().stream()
-                        .filter(member -> member.started()
-                                && seen.answeringAs(member.id()).isEmpty()
-                                && !member.id().equals(clear.leader()))
-                        .filter(member ->
-                                Whereabouts.of(seen, clear.id(), member).isEmpty())
-                        .flatMap(member ->
-                                detectSuccessor(member, clear, seen)
-                                        .or(() -> detectCleanedHost(member, clear, seen))
-                                        .stream())
-                        .toList()
-                : List.of();
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return List.of();
+        }
+        return clear.voters().stream()
+                .filter(member -> member.started() && AbsentHostCures.isGone(member, clear, seen))
+                .map(member -> detectSuccessor(member, clear, seen).or(() -> detectCleanedHost(member, clear, seen)))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /// Several members may share a host, so only the same client URL shows that one has taken the other's place.
     private static Optional<Finding> detectSuccessor(Member member, ClusterHealth.Clear clear, ClusterState seen) {
+        var ownUrls = member.clientUrls().stream()
+                .filter(url -> url.host().equals(member.where()))
+                .toList();
+        var remove = new Cure.Command("Remove the old entry. The host is not touched:", BotCommand.remove(member.id()));
         return clear.members().stream()
-                .filter(other -> clear.healthy(other)
-                        && other.clientUrls().stream()
-                                .anyMatch(url -> member.clientUrls().contains(url)
-                                        && url.host().equals(member.where())))
+                .filter(other -> clear.healthy(other) && !Collections.disjoint(other.clientUrls(), ownUrls))
                 .findFirst()
-                .map(other -> toFinding(member, clear, "another member runs there now")
-                        .shownBy(Clue.read(
-                                seen.at(),
-                                member.where() + " answers as member " + other.id() + ", not as " + member.id() + "."))
-                        .curedBy(new Cure.Command(
-                                "Remove the old entry. The host is not touched:", BotCommand.remove(member.id()))));
+                .map(other -> member.where() + " answers as member " + other.id() + ", not as " + member.id() + ".")
+                .map(evidence -> toFinding(member, clear, "another member runs there now")
+                        .shownBy(Clue.read(seen.at(), evidence))
+                        .curedBy(remove));
     }
 
     private static Optional<Finding> detectCleanedHost(Member member, ClusterHealth.Clear clear, ClusterState seen) {
@@ -98,20 +94,17 @@ public final class LeftoverMemberDetector implements Detector {
 
     /// Whether the host has no etcd and, as far as its files were listed, neither a manifest nor a log.
     public static boolean isCleaned(Address host, ClusterState seen) {
-        return seen.facts(host)
-                        .filter(facts -> facts.owner() instanceof HostView.Nobody)
-                        .isPresent()
-                && seen.exam()
-                        .of(host)
-                        .filter(exam -> exam.files().stream()
-                                .noneMatch(file -> file.path().equals(Container.MANIFEST)
-                                        || file.path().endsWith(".wal")))
-                        .isPresent();
+        var files = seen.exam().of(host).map(HostExam::files);
+        return seen.facts(host).map(HostView.Facts::owner).orElse(null) instanceof HostView.Nobody
+                && files.isPresent()
+                && files.get().stream()
+                        .noneMatch(file -> file.path().equals(Container.MANIFEST)
+                                || file.path().endsWith(".wal"));
     }
 
     private static Finding toFinding(Member member, ClusterHealth.Clear clear, String why) {
-        return LEFTOVER.on(
-                        new Address(member.where()), member.where() + " is still in the member list, but " + why + ".")
+        var summary = member.where() + " is still in the member list, but " + why + ".";
+        return LEFTOVER.on(new Address(member.where()), summary)
                 .meaning("The entry counts for the quorum and cannot vote: "
                         + clear.quorum().words() + ".");
     }

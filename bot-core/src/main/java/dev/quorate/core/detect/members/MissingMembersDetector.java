@@ -47,23 +47,23 @@ public final class MissingMembersDetector implements Detector {
                 .filter(host -> clear.members().stream().noneMatch(member -> member.isAt(host)))
                 .toList();
         if (2 * voters.size() < seen.endpoints().size()) {
-            return List.of(FEW.inCluster("Most members are gone: my configuration has "
-                            + seen.endpoints().size() + " endpoints, and "
-                            + Amounts.count(voters.size(), "voter is", "voters are") + " left.")
-                    .meaning("Losing " + voters.stream().map(Member::where).collect(Collectors.joining(" or "))
-                            + " stops the cluster."
-                            + (seen.lineage().heldDown().isEmpty()
-                                    ? " If the others were removed on purpose, take them out of `endpoints` in my"
-                                            + " configuration."
-                                    : ""))
+            var summary = "Most members are gone: my configuration has "
+                    + seen.endpoints().size() + " endpoints, and "
+                    + Amounts.count(voters.size(), "voter is", "voters are") + " left.";
+            var hosts = voters.stream().map(Member::where).collect(Collectors.joining(" or "));
+            var hint = seen.lineage().heldDown().isEmpty()
+                    ? " If the others were removed on purpose, take them out of `endpoints` in my configuration."
+                    : "";
+            return List.of(FEW.inCluster(summary)
+                    .meaning("Losing " + hosts + " stops the cluster." + hint)
                     .curedBy(adviseAdding(outside, clear, seen)));
         }
         var leftOut =
                 outside.stream().filter(seen.lineage().heldDown()::contains).toList();
+        var summary = "A plan of mine has left " + Formats.joinWithAnd(leftOut) + " out of the cluster.";
         return leftOut.isEmpty()
                 ? List.of()
-                : List.of(FEW.inCluster(
-                                "A plan of mine has left " + Formats.joinWithAnd(leftOut) + " out of the cluster.")
+                : List.of(FEW.inCluster(summary)
                         .shownBy(Clue.read(seen.at(), clear.quorum().words()))
                         .curedBy(adviseAdding(leftOut, clear, seen)));
     }
@@ -87,13 +87,9 @@ public final class MissingMembersDetector implements Detector {
                                 + " my configuration."));
         var ready = outside.stream().filter(host -> seen.unit(host).isPresent()).toList();
         if (ready.isEmpty()) {
-            return List.of(
-                    away.isEmpty()
-                            ? otherwise
-                            : new Cure.Choice(
-                                    AbsentHostCures.askIfReturning(away),
-                                    AbsentHostCures.adviseBringBack(away, seen),
-                                    List.of(otherwise)));
+            return away.isEmpty()
+                    ? List.of(otherwise)
+                    : List.of(AbsentHostCures.adviseReturnOr(away, List.of(otherwise), seen));
         }
         var words = ready.size() == 1
                 ? "Bring " + ready.getFirst() + " back:"

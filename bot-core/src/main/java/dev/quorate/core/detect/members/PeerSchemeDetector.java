@@ -35,7 +35,7 @@ public final class PeerSchemeDetector implements Detector {
     private static final String NO_HANDSHAKE = "first record does not look like a TLS handshake";
 
     /// A member that listens at `own`, and is called with the other scheme.
-    private record Mismatch(ObservedMember member, List<Url> own, Clue clue) {
+    private record Mismatch(ObservedMember member, List<Url> own, Clue evidence) {
         String calledScheme() {
             return own.getFirst().scheme().equals("https") ? "http" : "https";
         }
@@ -103,16 +103,16 @@ public final class PeerSchemeDetector implements Detector {
     private static List<Clue> findPlainCalls(ObservedMember caller, ObservedMember member) {
         var failed = !findFailedCalls(caller, member, "EOF|malformed HTTP response|connection reset")
                 .isEmpty();
-        return ObservedMember.lastAsEvidence(member.searchLog(Pattern.compile("rejected connection"
+        return member.logEvidence(Pattern.compile("rejected connection"
                 + (failed ? "(?! on client)" : " on peer") + ".*[\"\\[]"
                 + Pattern.quote(caller.host().value())
-                + "\\]?:\\d.*" + NO_HANDSHAKE)));
+                + "\\]?:\\d.*" + NO_HANDSHAKE));
     }
 
     private static List<Clue> findFailedCalls(ObservedMember caller, ObservedMember member, String errors) {
         return findMemberId(member)
-                .map(id -> ObservedMember.lastAsEvidence(caller.searchLog(Pattern.compile(
-                        "(?:remote-peer-id\":\"|for peer |failed to dial )" + id.hex() + ".*(?:" + errors + ")"))))
+                .map(id -> caller.logEvidence(Pattern.compile(
+                        "(?:remote-peer-id\":\"|for peer |failed to dial )" + id.hex() + ".*(?:" + errors + ")")))
                 .orElse(List.of());
     }
 
@@ -132,23 +132,23 @@ public final class PeerSchemeDetector implements Detector {
                 .map(other -> other.member().host())
                 .toList();
         var unit = member.unit().orElseThrow();
-        return DIFFERS.on(
-                        host,
-                        host + " listens for its peers with "
-                                + one.own().getFirst().scheme() + ", but they call it with " + one.calledScheme() + ".")
-                .shownBy(one.clue())
+        var summary = host + " listens for its peers with "
+                + one.own().getFirst().scheme() + ", but they call it with " + one.calledScheme() + ".";
+        var listen = new Cure.ByHand(
+                "On " + host + ", set " + member.locateSetting("listen-peer-urls") + " to " + urls + "."
+                        + (one.calledScheme().equals("http")
+                                ? " That traffic is not encrypted."
+                                : " That needs its peer certificate and key in the settings.")
+                        + (alike.isEmpty() ? "" : " Change the scheme on " + Amounts.list(alike) + " too.")
+                        + (unit.isPod() ? " kubelet then restarts etcd." : " Then restart etcd."),
+                unit.isPod()
+                        ? List.of()
+                        : List.of("systemctl daemon-reload", "systemctl restart --no-block " + unit.name()));
+        return DIFFERS.on(host, summary)
+                .shownBy(one.evidence())
                 .meaning("Members call each other as the member list says, whatever their settings say."
                         + " The data needs no recovery.")
-                .curedBy(new Cure.ByHand(
-                        "On " + host + ", set " + member.locateSetting("listen-peer-urls") + " to " + urls + "."
-                                + (one.calledScheme().equals("http")
-                                        ? " That traffic is not encrypted."
-                                        : " That needs its peer certificate and key in the settings.")
-                                + (alike.isEmpty() ? "" : " Change the scheme on " + Amounts.list(alike) + " too.")
-                                + (unit.isPod() ? " kubelet then restarts etcd." : " Then restart etcd."),
-                        unit.isPod()
-                                ? List.of()
-                                : List.of("systemctl daemon-reload", "systemctl restart --no-block " + unit.name())))
+                .curedBy(listen)
                 .curedBy(new Cure.Command(
                         "To switch later, take one member at a time while all are healthy. Change its listen and"
                                 + " advertise peer URLs, restart it, and correct the member list.",

@@ -140,9 +140,7 @@ public final class PeerUrlDetector implements Detector {
     private static boolean isOneNetwork(ClusterHealth.Clear clear, ClusterState seen) {
         return clear.healthyVoters().stream()
                 .allMatch(voter -> seen.answeringAs(voter.id())
-                        .filter(view -> view.endpoint()
-                                .address()
-                                .equals(voter.peerUrls().getFirst().address()))
-                        .isPresent());
+                        .map(view -> view.endpoint().address())
+                        .equals(Optional.of(voter.peerUrls().getFirst().address())));
     }
 }

@@ -68,22 +68,19 @@ public final class UnstartedMemberDetector implements Detector {
 
     private static Finding findingWithQuorum(Member member, ClusterHealth.Clear clear, ClusterState seen) {
         var at = new Address(member.where());
+        var words = hasClientPort(member, seen)
+                ? "Remove the entry. It has no data:"
+                : "If nobody is starting it right now, remove the entry. It has no data:";
         var finding = toFinding(UNSTARTED, member, seen)
                 .meaning("It counts for the quorum and cannot vote: "
                         + clear.quorum().words() + ". No other member can be added.")
-                .curedBy(new Cure.Command(
-                        hasClientPort(member, seen)
-                                ? "Remove the entry. It has no data:"
-                                : "If nobody is starting it right now, remove the entry. It has no data:",
-                        BotCommand.remove(member.id())));
+                .curedBy(new Cure.Command(words, BotCommand.remove(member.id())));
         var isTaken = clear.members().stream().anyMatch(other -> !other.equals(member) && other.isAt(at));
-        return finding.curedBy(seen
-                .unit(at)
+        var add = seen.unit(at).stream()
                 .map(HostView.UnitFacts::memberName)
                 .filter(name -> Address.isValid(name) && !isTaken)
-                .map(name -> new Cure.Command("Then add the host, if it is to be a member:", BotCommand.add(name, at)))
-                .stream()
-                .toList());
+                .map(name -> new Cure.Command("Then add the host, if it is to be a member:", BotCommand.add(name, at)));
+        return finding.curedBy(add.toList());
     }
 
     private static List<Finding> detectWithoutQuorum(ClusterState seen) {
@@ -139,12 +136,8 @@ public final class UnstartedMemberDetector implements Detector {
 
     private static Finding toFinding(Code code, Member member, ClusterState seen) {
         var url = member.peerUrls().getFirst();
-        return code.on(
-                        url.address(),
-                        "A member was added at " + member.where() + " and has never started."
-                                + (hasClientPort(member, seen)
-                                        ? " Its peer URL has the client port, " + url.port() + "."
-                                        : ""))
+        var hint = hasClientPort(member, seen) ? " Its peer URL has the client port, " + url.port() + "." : "";
+        return code.on(url.address(), "A member was added at " + member.where() + " and has never started." + hint)
                 .shownBy(Clue.read(seen.at(), "The member list has " + member.id() + " at " + url + " as unstarted."));
     }
 

@@ -93,12 +93,10 @@ public final class VersionDetector implements Detector {
         var where = running.entrySet().stream()
                 .map(entry -> entry.getKey() + " on " + Amounts.list(entry.getValue()))
                 .collect(Collectors.joining("; "));
+        var meaning =
+                "The cluster works as " + oldest.major() + "." + oldest.minor() + " until the last member is upgraded.";
         return MIXED.inCluster("The members run different versions: " + where + ".")
-                .meaning(
-                        oldest.sameMinor(running.lastKey())
-                                ? ""
-                                : "The cluster works as " + oldest.major() + "." + oldest.minor()
-                                        + " until the last member is upgraded.")
+                .meaning(oldest.sameMinor(running.lastKey()) ? "" : meaning)
                 .curedBy(new Cure.ByHand("Bring all members to one version, one member after the other."));
     }
 }

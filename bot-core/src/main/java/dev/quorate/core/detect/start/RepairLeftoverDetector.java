@@ -69,25 +69,21 @@ public final class RepairLeftoverDetector implements Detector {
 
     private static Cure adviseUnset(ObservedHost host, UnitFacts unit) {
         var cures = new HostCures(host);
+        var next = unit.isPod() ? "kubelet then restarts the pod without it." : "Do not restart etcd before that.";
         return new Cure.ByHand(
-                "On " + host.address() + ", take force-new-cluster out of " + cures.settingsFiles() + ". "
-                        + (unit.isPod()
-                                ? "kubelet then restarts the pod without it."
-                                : "Do not restart etcd before that."),
+                "On " + host.address() + ", take force-new-cluster out of " + cures.settingsFiles() + ". " + next,
                 cures.reloadCommands());
     }
 
     private static Optional<Finding> detectLeftFiles(ObservedHost host, UnitFacts unit) {
         var remove = "If that repair is over, remove these files on " + host.address() + ". Then reload systemd.";
-        return listLeftFiles(unit).isEmpty()
-                ? Optional.empty()
-                : Optional.of(FILES.on(host.address(), "A repair has left settings on " + host.address() + ".")
-                        .shownBy(describeLeftFiles(host, unit))
-                        .meaning("They were meant for one start. The next start of etcd reads them again.")
-                        .curedBy(
-                                wasLeftByBot(unit)
-                                        ? adviseFinishRun()
-                                        : new Cure.ByHand(remove, "systemctl daemon-reload")));
+        if (listLeftFiles(unit).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(FILES.on(host.address(), "A repair has left settings on " + host.address() + ".")
+                .shownBy(describeLeftFiles(host, unit))
+                .meaning("They were meant for one start. The next start of etcd reads them again.")
+                .curedBy(wasLeftByBot(unit) ? adviseFinishRun() : new Cure.ByHand(remove, "systemctl daemon-reload")));
     }
 
     private static List<Clue> describeLeftFiles(ObservedHost host, UnitFacts unit) {
@@ -116,16 +112,17 @@ public final class RepairLeftoverDetector implements Detector {
     }
 
     private static Optional<Finding> detectSecondManifest(ObservedHost host, UnitFacts unit) {
-        return unit.rivals().isEmpty()
-                ? Optional.empty()
-                : Optional.of(MANIFEST.on(
-                                host.address(), "kubelet on " + host.address() + " has a second manifest for etcd.")
-                        .as(host.isUp() || !host.isMember() ? Severity.NOTE : Severity.WARNING)
-                        .shownBy(unit.rivals().stream()
-                                .map(rival -> new Clue(host.seen().at(), rival.path(), true))
-                                .toList())
-                        .meaning("kubelet reads every file in that folder, and either manifest may win.")
-                        .curedBy(new Cure.ByHand("On " + host.address() + ", move the copy out of "
-                                + Container.MANIFESTS + ". The pod may restart.")));
+        if (unit.rivals().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(MANIFEST.on(
+                        host.address(), "kubelet on " + host.address() + " has a second manifest for etcd.")
+                .as(host.isUp() || !host.isMember() ? Severity.NOTE : Severity.WARNING)
+                .shownBy(unit.rivals().stream()
+                        .map(rival -> new Clue(host.seen().at(), rival.path(), true))
+                        .toList())
+                .meaning("kubelet reads every file in that folder, and either manifest may win.")
+                .curedBy(new Cure.ByHand("On " + host.address() + ", move the copy out of " + Container.MANIFESTS
+                        + ". The pod may restart.")));
     }
 }

@@ -90,13 +90,12 @@ public final class RestartRiskDetector implements Detector {
 
     /// Of a member that cannot be reached, only the keys were tried.
     private static Optional<Finding> detectBadKey(ObservedHost host) {
+        var at = host.address();
         return host.inspection()
                 .flatMap(HostExam::nextStart)
                 .filter(_ -> host.endpoints().allMatch(EndpointView.Silent.class::isInstance))
                 .flatMap(preflight -> preflight.lacks().stream().findFirst())
-                .map(lack -> KEY.on(
-                                host.address(),
-                                "etcd on " + host.address() + " takes no new connection: " + lack.why() + ".")
+                .map(lack -> KEY.on(at, "etcd on " + at + " takes no new connection: " + lack.why() + ".")
                         .meaning("That harms no data. Do not restart etcd: it would not come back.")
                         .curedBy(new Cure.ByHand(lack.cure())));
     }
@@ -119,13 +118,11 @@ public final class RestartRiskDetector implements Detector {
     }
 
     private static Optional<Finding> checkQuota(ObservedHost host, UnitFacts unit) {
+        var summary = "A restart of etcd on " + host.address() + " would stop all writes: ";
         return new StartQuotaCheck(host, unit)
                 .check(StartRequest.toRejoin(host.address(), host.seen()))
                 .filter(_ -> !unit.masked())
-                .map(lack -> QUOTA.on(
-                                host.address(),
-                                "A restart of etcd on " + host.address() + " would stop all writes: " + lack.why()
-                                        + ".")
+                .map(lack -> QUOTA.on(host.address(), summary + lack.why() + ".")
                         .meaning("It serves for now. Do not restart it or reboot the host before this is corrected.")
                         .curedBy(new Cure.ByHand(lack.cure())));
     }
@@ -140,9 +137,8 @@ public final class RestartRiskDetector implements Detector {
     }
 
     private static Finding failingRestart(Code code, ObservedHost host, String why) {
-        return code.on(
-                        host.address(),
-                        "etcd on " + host.address() + " would not come back from a restart: " + why + ".")
+        var summary = "etcd on " + host.address() + " would not come back from a restart: " + why + ".";
+        return code.on(host.address(), summary)
                 .meaning("It serves for now. Do not restart it or reboot the host before this is corrected.");
     }
 
@@ -163,16 +159,15 @@ public final class RestartRiskDetector implements Detector {
     }
 
     private static Optional<Finding> detectPendingUpgrade(ObservedHost host, VersionStep step) {
-        return step.kind() == VersionStep.Kind.NONE
-                ? Optional.empty()
-                : Optional.of(READY.on(
-                                host.address(),
-                                host.address() + " runs etcd " + step.from() + ", and its next start runs " + step.to()
-                                        + ".")
-                        .meaning("A crash or a reboot changes the version too.")
-                        .curedBy(new Cure.Command(
-                                "Once that version is installed on all hosts, restart one member at a time.",
-                                BotCommand.RESTART_MEMBERS)));
+        if (step.kind() == VersionStep.Kind.NONE) {
+            return Optional.empty();
+        }
+        var summary = host.address() + " runs etcd " + step.from() + ", and its next start runs " + step.to() + ".";
+        return Optional.of(READY.on(host.address(), summary)
+                .meaning("A crash or a reboot changes the version too.")
+                .curedBy(new Cure.Command(
+                        "Once that version is installed on all hosts, restart one member at a time.",
+                        BotCommand.RESTART_MEMBERS)));
     }
 
     private static Optional<Finding> detectPendingReload(ObservedHost host, UnitFacts unit) {
@@ -208,15 +203,13 @@ public final class RestartRiskDetector implements Detector {
                             "ls -l /proc/$(pgrep -ox etcd)/fd")));
         }
         var strangers = host.view().facts().ownersBesides(host.user());
-        return host.user().matches("root|\\d+") || unit.container().isPresent() || strangers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(failingRestart(
-                                DATA,
-                                host,
-                                "files in " + data.path() + " belong to " + Amounts.list(List.copyOf(strangers)))
-                        .curedBy(new Cure.ByHand(
-                                "On " + host.address() + ", give them back to " + host.user() + ".",
-                                "chown -hR " + Formats.shellWord(host.user()) + ": "
-                                        + Formats.shellWord(data.path()))));
+        if (host.user().matches("root|\\d+") || unit.container().isPresent() || strangers.isEmpty()) {
+            return Optional.empty();
+        }
+        var why = "files in " + data.path() + " belong to " + Amounts.list(List.copyOf(strangers));
+        return Optional.of(failingRestart(DATA, host, why)
+                .curedBy(new Cure.ByHand(
+                        "On " + host.address() + ", give them back to " + host.user() + ".",
+                        "chown -hR " + Formats.shellWord(host.user()) + ": " + Formats.shellWord(data.path()))));
     }
 }

@@ -10,13 +10,10 @@ import java.util.List;
 /// - `learners`: the voters that the database still has as learners
 public record StaleMembers(List<Member> learners, List<StoredMembers.One> removed) {
     public static StaleMembers of(List<StoredMembers.One> stored, ClusterHealth.Clear cluster) {
-        return new StaleMembers(
-                stored.stream()
-                        .filter(StoredMembers.One::learner)
-                        .flatMap(one -> cluster.member(one.id()).filter(Member::voter).stream())
-                        .toList(),
-                stored.stream()
-                        .filter(one -> cluster.member(one.id()).isEmpty())
-                        .toList());
+        var learners = stored.stream()
+                .filter(StoredMembers.One::learner)
+                .flatMap(one -> cluster.member(one.id()).filter(Member::voter).stream());
+        var removed = stored.stream().filter(one -> cluster.member(one.id()).isEmpty());
+        return new StaleMembers(learners.toList(), removed.toList());
     }
 }

@@ -50,15 +50,14 @@ public final class StartGate {
                             + ", so a start would throw every other member out.",
                     "On " + host.address() + ", take that setting out, and run `systemctl daemon-reload`.");
         }
+        var etcd = "etcd on " + host.address();
         return new StartSettingsCheck(host, unit)
                 .findRefusedSetting()
-                .map(lack -> refuseSettings(
-                        "etcd on " + host.address() + " would not start: " + lack.why() + ".", lack.cure()))
+                .map(lack -> refuseSettings(etcd + " would not start: " + lack.why() + ".", lack.cure()))
                 .or(() -> new StartQuotaCheck(host, unit)
                         .check(start)
                         .map(lack -> refuseSettings(
-                                "A start of etcd on " + host.address() + " would stop all writes: " + lack.why() + ".",
-                                lack.cure())))
+                                "A start of " + etcd + " would stop all writes: " + lack.why() + ".", lack.cure())))
                 .orElseGet(() -> new StartVersionCheck(host.seen(), start).verdict());
     }
 

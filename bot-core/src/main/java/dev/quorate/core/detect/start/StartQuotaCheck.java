@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Finds a quota of the next start that the member's database already fills. etcd starts with it, and at the next
 /// write raises the alarm NOSPACE, which stops writes on all members.
@@ -101,16 +100,16 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
                     .map(snapshot -> new Database(snapshot.bytes(), snapshot.alarms()))
                     .findFirst();
         }
+        if (start.kind() != StartRequest.Kind.NEW_MEMBER) {
+            return databaseOn(host.address(), start);
+        }
         // A new member ends up with the database of whichever member leads. Its plan takes care of a `RaftLogReplay`.
-        var sources = start.kind() == StartRequest.Kind.NEW_MEMBER
-                ? seen.addresses().stream()
-                        .filter(other -> !other.equals(host.address())
-                                && !start.givenUp().contains(other)
-                                && (host.quorum().isEmpty()
-                                        || !start.givenUp().isEmpty()
-                                        || findAnswer(other).isPresent()))
-                : Stream.of(host.address());
-        return sources.flatMap(source -> databaseOn(source, start).stream())
+        var needsAnswer = host.quorum().isPresent() && start.givenUp().isEmpty();
+        return seen.addresses().stream()
+                .filter(other ->
+                        !other.equals(host.address()) && !start.givenUp().contains(other))
+                .filter(other -> !needsAnswer || findAnswer(other).isPresent())
+                .flatMap(source -> databaseOn(source, start).stream())
                 .max(Comparator.comparingLong(Database::bytes));
     }
 

@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.StartTrial.Kind;
 import dev.quorate.core.cluster.StartTrial.Lack;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.detect.facts.Formats;
@@ -19,7 +18,6 @@ import dev.quorate.core.plan.Mask;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -69,18 +67,19 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     }
 
     private Optional<Lack> checkRemovedFlags() {
-        return installedVersion()
-                .flatMap(version -> EtcdCommand.flags(unit).stream()
-                        .filter(_ -> unit.container().isPresent()
-                                || EtcdCommand.of(unit).isPresent())
-                        .filter(flag -> DroppedFlags.of(flag, version).isPresent())
-                        .findFirst()
-                        .flatMap(flag -> problemWithEdit(
-                                "etcd " + version + " is installed, which no longer has the flag --"
-                                        + Formats.printable(flag),
-                                RenamedFlag.of(flag)
-                                        .map(renamed -> renamed.adviseFor(unit))
-                                        .orElse("take that flag out"))));
+        var version = host.etcdVersion().orElse(null);
+        if (version == null
+                || (unit.container().isEmpty() && EtcdCommand.of(unit).isEmpty())) {
+            return Optional.empty();
+        }
+        return EtcdCommand.flags(unit).stream()
+                .filter(flag -> DroppedFlags.of(flag, version).isPresent())
+                .findFirst()
+                .flatMap(flag -> problemWithEdit(
+                        "etcd " + version + " is installed, which no longer has the flag --" + Formats.printable(flag),
+                        RenamedFlag.of(flag)
+                                .map(renamed -> renamed.adviseFor(unit))
+                                .orElse("take that flag out")));
     }
 
     /// 3.6 ignores the variable, but not what 3.5 has written with it.
@@ -99,10 +98,9 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     }
 
     private Optional<Lack> checkDuplicates() {
-        return EtcdCommand.of(unit)
-                .filter(_ -> installedVersion()
-                        .filter(version -> version.isAtLeast(3, 4, 0))
-                        .isPresent())
+        return host.etcdVersion()
+                .filter(version -> version.isAtLeast(3, 4, 0))
+                .flatMap(_ -> EtcdCommand.of(unit))
                 .flatMap(command -> EtcdCommand.flags(command.words()).stream()
                         .filter(command.variables()::containsKey)
                         .findFirst())
@@ -113,14 +111,10 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
 
     /// etcd reads these two only after it has opened its data, and the preflight check does not get that far.
     private Optional<Lack> checkLateSettings() {
-        return checkFormat(
-                        "ETCD_AUTO_COMPACTION_RETENTION",
-                        SettingValues::isRetention,
-                        "write a number or a time such as 24h")
-                .or(() -> checkFormat(
-                                "ETCD_CIPHER_SUITES",
-                                SettingValues::isCipherList,
-                                "write the names that begin with TLS_, without spaces,")
+        var retentionForm = "write a number or a time such as 24h";
+        var cipherForm = "write the names that begin with TLS_, without spaces,";
+        return checkFormat("ETCD_AUTO_COMPACTION_RETENTION", SettingValues::isRetention, retentionForm)
+                .or(() -> checkFormat("ETCD_CIPHER_SUITES", SettingValues::isCipherList, cipherForm)
                         .filter(_ -> unit.configFile().isEmpty()
                                 && listenUrls().anyMatch(url -> url.scheme().equals("https"))));
     }
@@ -153,7 +147,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     }
 
     private Optional<Lack> checkListenAddress() {
-        var addresses = host.inspection().map(HostExam::addresses).orElse(List.of());
+        var addresses = host.addresses();
         return listenUrls()
                 .filter(url -> seesListeners() && !addresses.isEmpty() && !addresses.contains(url.host()))
                 .filter(url -> !ALWAYS_THERE.matcher(url.host()).matches())
@@ -188,11 +182,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     }
 
     private Stream<HostExam.Listener> listeners() {
-        return host.inspection().stream().flatMap(exam -> exam.listeners().stream());
-    }
-
-    private Optional<Version> installedVersion() {
-        return host.view().facts().etcdVersion();
+        return host.inspection().stream().flatMap(inspection -> inspection.listeners().stream());
     }
 
     private Optional<Lack> problemWithEdit(String why, String what) {

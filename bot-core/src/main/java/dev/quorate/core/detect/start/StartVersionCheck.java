@@ -53,7 +53,8 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
         }
         var from = agreed.get();
         var to = next.get();
-        return switch (new VersionStep(from, to, from).kind()) {
+        var step = new VersionStep(from, to, from);
+        return switch (step.kind()) {
             case NONE, NEWER_PATCH, OLDER_PATCH, BACK -> new StartVerdict.Safe();
             case NEXT_MINOR ->
                 otherMemberHosts().anyMatch(host -> keepsClusterAt(from, host))
@@ -61,14 +62,13 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
                         : new StartVerdict.Final(start.host(), from, to);
             // The members that run may all be ahead of the cluster's version, so only the stored one proves this.
             case TOO_OLD ->
-                stored.isPresent()
-                                && seen.unit(start.host())
-                                        .filter(new VersionStep(from, to, from)::isAllowedDowngrade)
-                                        .isEmpty()
-                        ? refuseVersion(from, to)
-                        : new StartVerdict.Safe();
+                stored.isPresent() && !mayDowngrade(step) ? refuseVersion(from, to) : new StartVerdict.Safe();
             case TOO_NEW -> refuseVersion(from, to);
         };
+    }
+
+    private boolean mayDowngrade(VersionStep step) {
+        return seen.unit(start.host()).filter(step::isAllowedDowngrade).isPresent();
     }
 
     /// A restore may go back to an older etcd. Planning compares with the cluster that it replaces. By the time of the
@@ -81,15 +81,16 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
                                 .map(view -> view.status().version())
                                 .min(Version::compareTo))
                 : start.approved().named().filter(_ -> !start.approved().allowsUnknown());
-        return installedVersion(start.host())
-                .map(to -> before.filter(from -> from.compareTo(to) < 0 && !from.sameMinor(to))
-                        .filter(from -> otherMemberHosts()
-                                .noneMatch(host -> installedVersion(host)
-                                        .filter(from::sameMinor)
-                                        .isPresent()))
-                        .<StartVerdict>map(from -> new StartVerdict.Final(start.host(), from, to))
-                        .orElseGet(StartVerdict.Safe::new))
-                .orElseGet(this::judgeUnknownVersion);
+        var to = installedVersion(start.host()).orElse(null);
+        if (to == null) {
+            return judgeUnknownVersion();
+        }
+        return before.filter(from -> from.compareTo(to) < 0 && !from.sameMinor(to))
+                .filter(from -> otherMemberHosts()
+                        .flatMap(host -> installedVersion(host).stream())
+                        .noneMatch(from::sameMinor))
+                .<StartVerdict>map(from -> new StartVerdict.Final(start.host(), from, to))
+                .orElseGet(StartVerdict.Safe::new);
     }
 
     /// Some installations never tell their version, so people may approve such a start.
