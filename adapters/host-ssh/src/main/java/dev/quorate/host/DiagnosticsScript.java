@@ -42,8 +42,8 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})(?:,|/|$)");
 
     /// A run that the host cuts short still gives what was read until then.
-    Optional<HostExam> readDiagnostics(SshConnection link, Deadline deadline) {
-        return link.run(buildCommand(), deadline) instanceof ScriptOutcome.Exited exited
+    Optional<HostExam> readDiagnostics(SshConnection connection, Deadline deadline) {
+        return connection.run(buildCommand(), deadline) instanceof ScriptOutcome.Exited exited
                 ? parse(exited.out())
                 : Optional.empty();
     }
@@ -63,19 +63,16 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
     ScriptCommand buildCommand() {
         var unit = host.unit();
         var peerUrls = findSetting("ETCD_LISTEN_PEER_URLS").orElse(":2380");
+        var directory = host.facts().data().map(HostView.DataDirectory::path).filter(ScriptArguments::isPath);
+        var walDirectory = unit.flatMap(UnitFacts::walDirectory).filter(ScriptArguments::isPath);
+        var clientUrls = findSetting("ETCD_LISTEN_CLIENT_URLS").orElse(":2379");
+        var metricsUrls = findSetting("ETCD_LISTEN_METRICS_URLS").orElse("");
+        var advertisedUrls = findSetting("ETCD_ADVERTISE_CLIENT_URLS").orElse("");
         var arguments = new ArrayList<>(List.of(
                 unit.map(UnitFacts::name).filter(ScriptArguments::isUnit).orElse(""),
-                host.facts()
-                        .data()
-                        .map(HostView.DataDirectory::path)
-                        .filter(ScriptArguments::isPath)
-                        .orElse(""),
+                directory.orElse(""),
                 Long.toString(unit.map(UnitFacts::mainPid).orElse(0L)),
-                listPorts(Stream.of(
-                        findSetting("ETCD_LISTEN_CLIENT_URLS").orElse(":2379"),
-                        peerUrls,
-                        findSetting("ETCD_LISTEN_METRICS_URLS").orElse(""),
-                        findSetting("ETCD_ADVERTISE_CLIENT_URLS").orElse(""))),
+                listPorts(Stream.of(clientUrls, peerUrls, metricsUrls, advertisedUrls)),
                 findContainer(),
                 listPorts(Stream.of(peerUrls)),
                 listStartupFiles(),
@@ -84,9 +81,7 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
                 listAdvertisedNames()));
         arguments.addAll(new TreeSet<>(certificatePaths().values()));
         return ScriptCommand.of(HostScript.EXAMINE, arguments.toArray(String[]::new))
-                .withWalDirectory(unit.flatMap(UnitFacts::walDirectory)
-                        .filter(ScriptArguments::isPath)
-                        .orElse(""));
+                .withWalDirectory(walDirectory.orElse(""));
     }
 
     private static String listPorts(Stream<String> urls) {
@@ -126,21 +121,21 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
                 .filter(unit -> !findUser().isEmpty()
                         && !unit.activeState().equals("active")
                         && unit.container().isEmpty())
-                .flatMap(unit -> EtcdCommand.of(unit).stream()
-                        .flatMap(command -> Stream.of(
-                                prefixWithUse(HostLookups.Use.RUN, Stream.of(command.program())),
-                                prefixWithUse(HostLookups.Use.READ, new StartNeeds(host.address(), unit).tlsFiles()),
-                                prefixWithUse(
-                                        HostLookups.Use.READ,
-                                        unit.configFile().map(HostView.ConfigFile::path).stream()),
-                                prefixWithUse(
-                                        HostLookups.Use.WRITE,
-                                        host.facts().data().stream()
-                                                .flatMap(data -> Stream.of("", "/member/wal", "/member/snap/db")
-                                                        .map(data.path()::concat))))))
-                .flatMap(words -> words)
+                .flatMap(unit -> EtcdCommand.of(unit).stream().flatMap(command -> requiredPaths(unit, command)))
                 .distinct()
                 .collect(Collectors.joining(" "));
+    }
+
+    private Stream<String> requiredPaths(UnitFacts unit, EtcdCommand command) {
+        var config = unit.configFile().map(HostView.ConfigFile::path).stream();
+        var written = host.facts().data().stream()
+                .flatMap(data -> Stream.of("", "/member/wal", "/member/snap/db").map(data.path()::concat));
+        return Stream.of(
+                        prefixWithUse(HostLookups.Use.RUN, Stream.of(command.program())),
+                        prefixWithUse(HostLookups.Use.READ, new StartNeeds(host.address(), unit).tlsFiles()),
+                        prefixWithUse(HostLookups.Use.READ, config),
+                        prefixWithUse(HostLookups.Use.WRITE, written))
+                .flatMap(words -> words);
     }
 
     private static Stream<String> prefixWithUse(HostLookups.Use use, Stream<String> paths) {

@@ -34,7 +34,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     private static final int HALF_DONE = 4;
 
     /// Runs the action, and then the observation in the same SSH command.
-    Result run(Action.OnHost action, Optional<ScriptCommand> look, SshConnection connection, Deadline deadline) {
+    Result run(Action.OnHost action, Optional<ScriptCommand> observation, SshConnection connection, Deadline deadline) {
         var fault = validate(action)
                 .or(() -> walDirectory.isEmpty() ? Optional.empty() : validateDataPath(walDirectory, "member"));
         if (fault.isPresent()) {
@@ -50,7 +50,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
             return withoutObservation(new CallOutcome.NotNow(
                     "The end of the log on " + action.host() + " cannot be read; nothing was changed."));
         }
-        var command = look.map(alone.get()::thenObserve).orElse(alone.get());
+        var command = observation.map(alone.get()::thenObserve).orElse(alone.get());
         return switch (connection.run(command.withWalDirectory(walDirectory), deadline)) {
             case ScriptOutcome.NotSent(_, var why, var instead) ->
                 withoutObservation(
@@ -83,18 +83,16 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
             case Action.Reload(_, var unit) -> validateUnit(unit);
             case Action.Starts start -> validateUnit(start.unit());
             case Action.StartDependents(_, var units, _) ->
-                units.stream().allMatch(ScriptArguments::isAnyUnit)
-                        ? Optional.empty()
-                        : Optional.of("The name of a unit has characters that I do not allow");
+                faultUnless(
+                        units.stream().allMatch(ScriptArguments::isAnyUnit),
+                        "The name of a unit has characters that I do not allow");
             case Action.Disable(_, var unit) -> validateUnit(unit);
             case Action.Enable(_, var unit) -> validateUnit(unit);
             case Action.CopyData(_, var directory, var suffix) -> validateDataPath(directory, suffix);
             case Action.BackUpData(_, var directory, var suffix) -> validateDataPath(directory, suffix);
             case Action.CommitLog(_, var directory) -> validateDataPath(directory, "member");
             case Action.Mount(_, var directory, _) ->
-                ScriptArguments.isPath(directory)
-                        ? Optional.empty()
-                        : Optional.of("The mount point has characters that I do not allow");
+                faultUnless(ScriptArguments.isPath(directory), "The mount point has characters that I do not allow");
             case Action.ChangeOwner(_, var directory, var owner) ->
                 ScriptArguments.isUser(owner)
                         ? validateDataPath(directory, "member")
@@ -102,12 +100,12 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
             case Action.WriteSettings(_, var path, var owner, _) -> validateSettings(path, owner);
             case Action.RemoveSettings(_, var path) -> validateSettings(path, "root");
             case Action.MoveManifest(_, var from, var to) ->
-                ScriptArguments.isManifestMove(from, to) || ScriptArguments.isManifestMove(to, from)
-                        ? Optional.empty()
-                        : Optional.of("We only move a second manifest out of kubelet's folder and back");
+                faultUnless(
+                        ScriptArguments.isManifestMove(from, to) || ScriptArguments.isManifestMove(to, from),
+                        "We only move a second manifest out of kubelet's folder and back");
             case Action.OnCertificates certificates -> CertificateScript.validate(certificates);
             case Action.SendSnapshot sent -> validateSnapshot(sent);
-            case Action.RestoreData made -> validateRestore(made);
+            case Action.RestoreData restore -> validateRestore(restore);
             case Action.SetAside(_, var directory, var suffix) -> validateDataPath(directory, suffix);
             case Action.PutBack(_, var directory, var suffix) -> validateDataPath(directory, suffix);
             case Action.WriteDropIn(_, var unit, var path, _) -> validateDropIn(unit, path);
@@ -143,7 +141,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                         .withInput(new ScriptCommand.FileInput(Path.of(file)));
             case Action.OnCertificates certificates -> CertificateScript.buildCommand(certificates);
             case Action.CommitLog _ -> throw new IllegalArgumentException("its command is made from the log");
-            case Action.RestoreData made -> ScriptCommand.of(HostScript.RESTORE_DATA, restoreArguments(made));
+            case Action.RestoreData restore -> ScriptCommand.of(HostScript.RESTORE_DATA, restoreArguments(restore));
             case Action.UnmaskAndReload(_, var unit) -> ScriptCommand.of(HostScript.RELOAD, unit, "lift");
             case Action.Reload(_, var unit) -> ScriptCommand.of(HostScript.RELOAD, unit, "leave");
             case Action.SetAside(_, var directory, var suffix) ->
@@ -157,18 +155,18 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
         };
     }
 
-    public static String[] restoreArguments(Action.RestoreData made) {
+    public static String[] restoreArguments(Action.RestoreData restore) {
         return new String[] {
-            made.dataDirectory(),
-            made.snapshotName(),
-            made.program(),
-            made.owner(),
-            made.memberName(),
-            made.initialCluster(),
-            made.token(),
-            made.peerUrl().toString(),
-            Long.toString(made.bump()),
-            WalHeader.encodeMetadata(RestoredIds.of(made).orElseThrow()),
+            restore.dataDirectory(),
+            restore.snapshotName(),
+            restore.program(),
+            restore.owner(),
+            restore.memberName(),
+            restore.initialCluster(),
+            restore.token(),
+            restore.peerUrl().toString(),
+            Long.toString(restore.bump()),
+            WalHeader.encodeMetadata(RestoredIds.of(restore).orElseThrow()),
         };
     }
 
@@ -199,33 +197,13 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     }
 
     private CallOutcome toSuccess(Action.OnHost action, List<String> lines) {
-        return switch (action) {
-            case Action.UnmaskAndReload(_, var unit) -> toReloadOutcome(action, unit, lines);
-            case Action.Reload(_, var unit) -> toReloadOutcome(action, unit, lines);
-            case Action.Fence _,
-                    Action.StopMember _,
-                    Action.UnmaskAndStart _,
-                    Action.SetAside _,
-                    Action.PutBack _,
-                    Action.WriteDropIn _,
-                    Action.RemoveDropIn _,
-                    Action.WriteSettings _,
-                    Action.RemoveSettings _,
-                    Action.MoveManifest _,
-                    Action.Mount _,
-                    Action.ChangeOwner _,
-                    Action.OnCertificates _,
-                    Action.Disable _,
-                    Action.Enable _,
-                    Action.CopyData _,
-                    Action.CommitLog _,
-                    Action.BackUpData _,
-                    Action.SendSnapshot _,
-                    Action.RestoreData _,
-                    Action.StartDependents _,
-                    Action.Starts _ ->
-                new CallOutcome.Done(redaction.redactLines(lines.stream()).toList());
-        };
+        if (action instanceof Action.UnmaskAndReload(_, var unit)) {
+            return toReloadOutcome(action, unit, lines);
+        }
+        if (action instanceof Action.Reload(_, var unit)) {
+            return toReloadOutcome(action, unit, lines);
+        }
+        return new CallOutcome.Done(redaction.redactLines(lines.stream()).toList());
     }
 
     private CallOutcome toReloadOutcome(Action.OnHost action, String unit, List<String> lines) {
@@ -239,21 +217,18 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     }
 
     private static Optional<String> validateUnit(String unit) {
-        return ScriptArguments.isUnit(unit)
-                ? Optional.empty()
-                : Optional.of("The name of the unit has characters that I do not allow");
+        return faultUnless(ScriptArguments.isUnit(unit), "The name of the unit has characters that I do not allow");
     }
 
     private static Optional<String> validateDataPath(String directory, String suffix) {
-        return ScriptArguments.isPath(directory) && directory.indexOf('/', 1) > 0 && ScriptArguments.isSuffix(suffix)
-                ? Optional.empty()
-                : Optional.of("The data directory or the suffix has characters that I do not allow");
+        var fits =
+                ScriptArguments.isPath(directory) && directory.indexOf('/', 1) > 0 && ScriptArguments.isSuffix(suffix);
+        return faultUnless(fits, "The data directory or the suffix has characters that I do not allow");
     }
 
     private static Optional<String> validateSettings(String path, String owner) {
-        return ScriptArguments.isOurSettings(path) && ScriptArguments.isUser(owner)
-                ? Optional.empty()
-                : Optional.of("We only write and remove /run/quorate-settings/zz-quorate-* for a plain user");
+        var fits = ScriptArguments.isOurSettings(path) && ScriptArguments.isUser(owner);
+        return faultUnless(fits, "We only write and remove /run/quorate-settings/zz-quorate-* for a plain user");
     }
 
     private static Optional<String> validateSnapshot(Action.SendSnapshot sent) {
@@ -266,23 +241,26 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     }
 
     /// etcd's names, lists and tokens contain no blank and nothing that starts an option.
-    private static Optional<String> validateRestore(Action.RestoreData made) {
-        var fits = ScriptArguments.isUser(made.owner())
-                && ScriptArguments.isEtcdTool(made.program())
-                && ScriptArguments.isPlain(made.memberName())
-                && ScriptArguments.isPlain(made.initialCluster())
-                && ScriptArguments.isPlain(made.token())
-                && (made.fromAside().isPresent() || ScriptArguments.isSnapshotName(made.snapshotName()))
-                && made.bump() >= 0
-                && RestoredIds.of(made).isPresent();
+    private static Optional<String> validateRestore(Action.RestoreData restore) {
+        var fits = ScriptArguments.isUser(restore.owner())
+                && ScriptArguments.isEtcdTool(restore.program())
+                && ScriptArguments.isPlain(restore.memberName())
+                && ScriptArguments.isPlain(restore.initialCluster())
+                && ScriptArguments.isPlain(restore.token())
+                && (restore.fromAside().isPresent() || ScriptArguments.isSnapshotName(restore.snapshotName()))
+                && restore.bump() >= 0
+                && RestoredIds.of(restore).isPresent();
         return fits
-                ? validateDataPath(made.dataDirectory(), made.fromAside().orElse(made.snapshotName()))
+                ? validateDataPath(restore.dataDirectory(), restore.fromAside().orElse(restore.snapshotName()))
                 : Optional.of("The restore has a name, a list or a token that we may not use");
     }
 
     private static Optional<String> validateDropIn(String unit, String path) {
-        return ScriptArguments.isUnit(unit) && ScriptArguments.isOurDropIn(path, unit)
-                ? Optional.empty()
-                : Optional.of("We only write and remove /run/systemd/system/UNIT.d/zz-quorate-*.conf");
+        var fits = ScriptArguments.isUnit(unit) && ScriptArguments.isOurDropIn(path, unit);
+        return faultUnless(fits, "We only write and remove /run/systemd/system/UNIT.d/zz-quorate-*.conf");
+    }
+
+    private static Optional<String> faultUnless(boolean fits, String fault) {
+        return fits ? Optional.empty() : Optional.of(fault);
     }
 }

@@ -19,6 +19,7 @@ import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.script.ScriptCommand;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -80,22 +81,26 @@ record HostCertificateReader(
                 || !tls.pathsByVariable().values().stream().allMatch(ScriptArguments::isPath)) {
             return Optional.empty();
         }
-        return runQueries(fileQueries())
-                .filter(files -> files.text("clock").matches("\\d{1,11}"))
-                .flatMap(files -> {
-                    var pairs = checkKeys(tls.listKeyPairs().stream()
-                            .filter(pair -> pair.use() != Use.CLIENT
-                                    || Query.file(pair.certificate(), CHAIN_BYTES)
-                                            .findSection(files)
-                                            .has("certificates"))
-                            .map(pair -> parseKeyPair(pair, files))
-                            .toList());
-                    var found = parseCertificates(pairs, files);
-                    return (callsItself ? callOwnPorts(found) : Optional.of(Connections.NONE))
-                            .flatMap(own -> findRefusingPeers(found, peers)
-                                    .map(refusing -> found.withConnections(
-                                            new Connections(own.shown(), own.dialed(), refusing, own.healthy()))));
-                });
+        var files =
+                runQueries(fileQueries()).filter(report -> report.text("clock").matches("\\d{1,11}"));
+        if (files.isEmpty()) {
+            return Optional.empty();
+        }
+        var found = parseCertificates(checkKeys(parseKeyPairs(files.get())), files.get());
+        var ownPorts = callsItself ? callOwnPorts(found) : Optional.of(Connections.NONE);
+        return ownPorts.flatMap(own -> findRefusingPeers(found, peers)
+                        .map(refusing -> new Connections(own.shown(), own.dialed(), refusing, own.healthy())))
+                .map(found::withConnections);
+    }
+
+    private List<KeyPair> parseKeyPairs(ScriptOutput files) {
+        return tls.listKeyPairs().stream()
+                .filter(pair -> pair.use() != Use.CLIENT
+                        || Query.file(pair.certificate(), CHAIN_BYTES)
+                                .findSection(files)
+                                .has("certificates"))
+                .map(pair -> parseKeyPair(pair, files))
+                .toList();
     }
 
     /// The lock is tried before and after the files are read, so that no renewal can have written in between.
@@ -152,11 +157,8 @@ record HostCertificateReader(
         UnaryOperator<String> next =
                 path -> new Query("staged", path).isConfirmedIn(files) ? path + TlsFiles.STAGED : path;
         var current = parseContent(pair.certificate(), pair.key(), files);
-        return new KeyPair(
-                pair,
-                current,
-                Optional.of(parseContent(next.apply(pair.certificate()), next.apply(pair.key()), files))
-                        .filter(staged -> !staged.equals(current)));
+        var staged = parseContent(next.apply(pair.certificate()), next.apply(pair.key()), files);
+        return new KeyPair(pair, current, staged.equals(current) ? Optional.empty() : Optional.of(staged));
     }
 
     private static CertificateFile parseContent(String path, String keyPath, ScriptOutput files) {
@@ -165,25 +167,22 @@ record HostCertificateReader(
 
     private HostCertificates parseCertificates(List<KeyPair> pairs, ScriptOutput files) {
         var authorities = new EnumMap<Use, Credentials.Pem>(Use.class);
-        authorityPaths()
-                .forEach((use, path) -> authorities.put(
-                        use,
-                        new Credentials.Pem(path, Query.file(path, BUNDLE_BYTES).findChain(files))));
+        authorityPaths().forEach((use, path) -> {
+            var chain = Query.file(path, BUNDLE_BYTES).findChain(files);
+            authorities.put(use, new Credentials.Pem(path, chain));
+        });
         var others = new TreeMap<String, CertificateChain>();
         kubeadmQueries().forEach((name, query) -> query.findChain(files).ifPresent(chain -> others.put(name, chain)));
+        var clock = Instant.ofEpochSecond(Long.parseLong(files.text("clock")));
+        var authorityKey = authorityKeyPaths()
+                .filter(path -> new Query("exists", path).isConfirmedIn(files))
+                .findFirst();
+        var hasKubeadm = new Query("program", "kubeadm").isConfirmedIn(files);
+        var isBusy = keyFolders()
+                .flatMap(folder -> Stream.of(folder, folder + "/."))
+                .anyMatch(folder -> new Query("busy", folder).isConfirmedIn(files));
         return new HostCertificates(
-                Instant.ofEpochSecond(Long.parseLong(files.text("clock"))),
-                pairs,
-                authorities,
-                authorityKeyPaths()
-                        .filter(path -> new Query("exists", path).isConfirmedIn(files))
-                        .findFirst(),
-                new Query("program", "kubeadm").isConfirmedIn(files),
-                others,
-                keyFolders()
-                        .flatMap(folder -> Stream.of(folder, folder + "/."))
-                        .anyMatch(folder -> new Query("busy", folder).isConfirmedIn(files)),
-                Connections.NONE);
+                clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, Connections.NONE);
     }
 
     private List<KeyPair> checkKeys(List<KeyPair> pairs) {
@@ -192,16 +191,13 @@ record HostCertificateReader(
                 .flatMap(this::keyProbes)
                 .distinct()
                 .toList());
-        UnaryOperator<CertificateFile> judged = certificateFile -> {
-            var preflight = StartNeeds.judge(keyProbes(certificateFile).toList(), results);
+        UnaryOperator<CertificateFile> judged = file -> {
+            var preflight = StartNeeds.judge(keyProbes(file).toList(), results);
             var fault = preflight.lacks().stream()
                     .map(StartTrial.Lack::why)
                     .findFirst()
-                    .or(() -> preflight.untried().stream()
-                            .findFirst()
-                            .map(_ -> "I could not check " + certificateFile.keyPath()));
-            return new CertificateFile(
-                    certificateFile.path(), certificateFile.keyPath(), certificateFile.chain(), fault);
+                    .or(() -> preflight.untried().stream().findFirst().map(_ -> "I could not check " + file.keyPath()));
+            return new CertificateFile(file.path(), file.keyPath(), file.chain(), fault);
         };
         return pairs.stream()
                 .map(pair -> new KeyPair(
@@ -212,53 +208,51 @@ record HostCertificateReader(
     }
 
     /// The probe of a pair skips a missing key, so the key has a probe of its own.
-    private Stream<Probe> keyProbes(CertificateFile certificateFile) {
+    private Stream<Probe> keyProbes(CertificateFile file) {
         return Stream.of(
-                new Probe.Certificate(host, tls.unit().name(), certificateFile.keyPath(), "root"),
-                new Probe.KeyPair(host, certificateFile.path(), certificateFile.keyPath()));
+                new Probe.Certificate(host, tls.unit().name(), file.keyPath(), "root"),
+                new Probe.KeyPair(host, file.path(), file.keyPath()));
     }
 
     private Optional<Connections> callOwnPorts(HostCertificates found) {
         var client = Stream.of(Use.CLIENT, Use.SERVER, Use.PEER)
                 .flatMap(use -> found.findPair(use).stream())
                 .map(KeyPair::current)
-                .min(Comparator.comparing(certificateFile -> certificateFile
-                        .chain()
-                        .filter(CertificateChain::servesClient)
-                        .isEmpty()));
+                .min(Comparator.comparing(file ->
+                        file.chain().filter(CertificateChain::servesClient).isEmpty()));
         var calls = new EnumMap<Use, Query>(Use.class);
         client.flatMap(as -> tls.findTlsUrl(Use.SERVER).map(port -> Query.call(port, HEALTH, as)))
                 .ifPresent(call -> calls.put(Use.SERVER, call));
         findPeerClientPair(found)
                 .flatMap(as -> tls.findTlsUrl(Use.PEER).map(port -> Query.call(port, "", as.current())))
                 .ifPresent(call -> calls.put(Use.PEER, call));
-        var health = Stream.of(
-                        Optional.ofNullable(calls.get(Use.SERVER)),
-                        plainHealthQuery().or(() -> client.flatMap(this::etcdctlQuery)))
-                .flatMap(Optional::stream)
-                .toList();
-        return runQueries(Stream.concat(calls.values().stream(), health.stream()))
-                .map(report -> {
-                    var shown = new EnumMap<Use, CertificateChain>(Use.class);
-                    calls.forEach((use, call) -> call.findChain(report).ifPresent(chain -> shown.put(use, chain)));
-                    var healthy = health.stream()
-                            .map(query -> query.findSection(report))
-                            .filter(answer -> !answer.pairs().isEmpty())
-                            .map(HostCertificateReader::isHealthy)
-                            .reduce(Boolean::logicalOr);
-                    return new Connections(shown, Optional.empty(), List.of(), healthy);
-                });
+        var health = new ArrayList<Query>();
+        Optional.ofNullable(calls.get(Use.SERVER)).ifPresent(health::add);
+        plainHealthQuery().or(() -> client.flatMap(this::etcdctlQuery)).ifPresent(health::add);
+        var queries = Stream.concat(calls.values().stream(), health.stream());
+        return runQueries(queries).map(report -> {
+            var shown = new EnumMap<Use, CertificateChain>(Use.class);
+            calls.forEach((use, call) -> call.findChain(report).ifPresent(chain -> shown.put(use, chain)));
+            var healthy = health.stream()
+                    .map(query -> query.findSection(report))
+                    .filter(answer -> !answer.pairs().isEmpty())
+                    .map(HostCertificateReader::isHealthy)
+                    .reduce(Boolean::logicalOr);
+            return new Connections(shown, Optional.empty(), List.of(), healthy);
+        });
     }
 
     /// Returns the peers that turn the new peer certificate away.
     private Optional<List<Url>> findRefusingPeers(HostCertificates found, List<Url> peers) {
-        return findPeerClientPair(found)
-                .flatMap(KeyPair::staged)
-                .map(as -> runQueries(peers.stream().map(port -> Query.call(port, "", as)))
-                        .map(report -> peers.stream()
-                                .filter(port -> isRefused(Query.call(port, "", as), report))
-                                .toList()))
-                .orElseGet(() -> Optional.of(List.of()));
+        var staged = findPeerClientPair(found).flatMap(KeyPair::staged);
+        if (staged.isEmpty()) {
+            return Optional.of(List.of());
+        }
+        Function<Url, Query> offer = port -> Query.call(port, "", staged.get());
+        return runQueries(peers.stream().map(offer))
+                .map(report -> peers.stream()
+                        .filter(port -> isRefused(offer.apply(port), report))
+                        .toList());
     }
 
     private static Optional<KeyPair> findPeerClientPair(HostCertificates found) {

@@ -83,26 +83,24 @@ final class HostObserver {
     /// etcd.
     Optional<ScriptCommand> buildBriefCommand(HostFocus focus) {
         return Optional.ofNullable(fullObservations.get(focus.address()))
-                .filter(fullObservation -> fullObservation.facts().owner() instanceof Unit
-                        && ScriptArguments.isPath(focus.dataDirectory()))
-                .filter(fullObservation ->
-                        ScriptArguments.isUnit(focus.unit()) && ScriptArguments.arePaths(fullObservation.roots()))
-                .map(fullObservation -> ScriptCommand.of(
-                                HostScript.LOOK, focus.unit(), focus.dataDirectory(), "", "", fullObservation.roots())
-                        .withWalDirectory(focus.walDirectory()));
+                .filter(full -> full.facts().owner() instanceof Unit && ScriptArguments.isPath(focus.dataDirectory()))
+                .filter(full -> ScriptArguments.isUnit(focus.unit()) && ScriptArguments.arePaths(full.roots()))
+                .map(full ->
+                        ScriptCommand.of(HostScript.LOOK, focus.unit(), focus.dataDirectory(), "", "", full.roots()))
+                .map(command -> command.withWalDirectory(focus.walDirectory()));
     }
 
     /// Parses the output of that brief observation. Returns empty if it is incomplete or invalid.
     Optional<HostView> parseBrief(HostFocus focus, String out, Duration took) {
+        var host = focus.address();
         try {
-            var reading =
+            var parser =
                     new HostFactsParser(ScriptOutput.parse(out), Optional.of(focus.dataDirectory()), Optional.empty());
-            return Optional.ofNullable(fullObservations.get(focus.address()))
-                    .flatMap(fullObservation -> reading.updateFacts(fullObservation.facts()))
-                    .map(facts -> new Reached(
-                            focus.address(), new Evidence(clock.now(), "ssh " + focus.address(), took), facts));
+            return Optional.ofNullable(fullObservations.get(host))
+                    .flatMap(fullObservation -> parser.updateFacts(fullObservation.facts()))
+                    .map(facts -> new Reached(host, new Evidence(clock.now(), "ssh " + host, took), facts));
         } catch (RuntimeException e) {
-            LOG.warn("what {} answers after an act makes no sense", focus.address(), e);
+            LOG.warn("what {} answers after an act makes no sense", host, e);
             return Optional.empty();
         }
     }
@@ -130,7 +128,7 @@ final class HostObserver {
 
     private HostView toView(Address host, Attempt attempt, long start) {
         return switch (attempt) {
-            case Parsed(var answer, var reading) -> toReachedView(host, answer, reading, start);
+            case Parsed(var answer, var parser) -> toReachedView(host, answer, parser, start);
             case Failed(var obstacle, var why, var instead) ->
                 new Unreached(host, evidence(host, start), obstacle, why, instead);
         };
@@ -159,10 +157,9 @@ final class HostObserver {
         var first = unit.isEmpty()
                 ? findClusterUnit(host, connection, deadline)
                 : runScript(host, connection, unit, focus, deadline);
-        if (first instanceof Parsed(_, var reading) && lacksDataDirectory(reading)) {
-            var found =
-                    reading.findDataDirectory().map(path -> new HostFocus(host, unit, path, reading.walDirectory()));
-            return runScript(host, connection, reading.unitName().orElse(unit), found, deadline);
+        if (first instanceof Parsed(_, var parser) && lacksDataDirectory(parser)) {
+            var found = parser.findDataDirectory().map(path -> new HostFocus(host, unit, path, parser.walDirectory()));
+            return runScript(host, connection, parser.unitName().orElse(unit), found, deadline);
         }
         return first;
     }
@@ -180,8 +177,8 @@ final class HostObserver {
                 .distinct()
                 .limit(MOST_CANDIDATES)
                 .map(unit -> runScript(host, connection, unit, Optional.empty(), deadline))
-                .filter(other -> other instanceof Parsed(_, var reading)
-                        && reading.clientPorts().contains(clientPort(host)))
+                .filter(other -> other instanceof Parsed(_, var parser)
+                        && parser.clientPorts().contains(clientPort(host)))
                 .findFirst()
                 .orElse(first);
     }
@@ -192,26 +189,22 @@ final class HostObserver {
 
     private sealed interface Attempt {}
 
-    private record Parsed(ScriptOutcome.Exited answer, HostFactsParser reading) implements Attempt {}
+    private record Parsed(ScriptOutcome.Exited answer, HostFactsParser parser) implements Attempt {}
 
     private record Failed(Obstacle obstacle, String why, String instead) implements Attempt {}
 
-    private static boolean lacksDataDirectory(HostFactsParser reading) {
-        return reading.findDataDirectory()
-                .filter(path -> !reading.coversDirectory(path))
-                .isPresent();
+    private static boolean lacksDataDirectory(HostFactsParser parser) {
+        var directory = parser.findDataDirectory();
+        return directory.isPresent() && !parser.coversDirectory(directory.get());
     }
 
     private Attempt runScript(
             Address host, SshConnection connection, String unit, Optional<HostFocus> focus, Deadline deadline) {
         var directory = focus.map(HostFocus::dataDirectory);
         var known = Optional.ofNullable(programs.get(host));
-        var arguments = new ArrayList<>(List.of(
-                unit,
-                directory.orElse(""),
-                known.map(CachedVersions::path).orElse(""),
-                known.map(CachedVersions::stamp).orElse(""),
-                ""));
+        var program = known.map(CachedVersions::path).orElse("");
+        var stamp = known.map(CachedVersions::stamp).orElse("");
+        var arguments = new ArrayList<>(List.of(unit, directory.orElse(""), program, stamp, ""));
         if (clientPort(host) != USUAL_PORT) {
             arguments.add(Integer.toString(clientPort(host)));
         }
@@ -259,42 +252,39 @@ final class HostObserver {
                     "inspecting it timed out" + redaction.quoteInParens(exited.err()),
                     "Check the load on the host.");
         }
-        var remembered = known.filter(cachedVersions -> cachedVersions.path().equals(report.text("program")))
-                .filter(cachedVersions -> cachedVersions.stamp().equals(report.text("stamp")))
+        var remembered = known.filter(cached -> cached.path().equals(report.text("program")))
+                .filter(cached -> cached.stamp().equals(report.text("stamp")))
                 .map(CachedVersions::versions);
-        var reading = new HostFactsParser(report, directory, remembered);
-        cacheVersions(host, report, reading);
-        return new Parsed(exited, reading);
+        var parser = new HostFactsParser(report, directory, remembered);
+        cacheVersions(host, report, parser);
+        return new Parsed(exited, parser);
     }
 
-    private void cacheVersions(Address host, ScriptOutput report, HostFactsParser reading) {
+    private void cacheVersions(Address host, ScriptOutput report, HostFactsParser parser) {
         var path = report.text("program");
         var stamp = report.text("stamp");
         if (ScriptArguments.isPath(path) && ScriptArguments.isStamp(stamp)) {
-            reading.parseVersions()
-                    .ifPresent(versions -> programs.put(host, new CachedVersions(path, stamp, versions)));
+            parser.parseVersions().ifPresent(versions -> programs.put(host, new CachedVersions(path, stamp, versions)));
         }
     }
 
-    private HostView toReachedView(Address host, ScriptOutcome.Exited answer, HostFactsParser reading, long start) {
+    private HostView toReachedView(Address host, ScriptOutcome.Exited answer, HostFactsParser parser, long start) {
         var middle = clock.now().minus(answer.took().dividedBy(2));
-        var facts = redactLogLines(reading.parseFacts(middle));
+        var facts = redactLogLines(parser.parseFacts(middle));
         if (facts.data().isPresent()) {
-            walDirectories.put(host, reading.walDirectory());
+            walDirectories.put(host, parser.walDirectory());
         }
-        reading.findLogContainer().ifPresent(name -> containers.put(host, name));
-        fullObservations.put(
-                host, new FullObservation(clock.now(), reading.report().text("roots"), facts));
+        parser.findLogContainer().ifPresent(name -> containers.put(host, name));
+        var roots = parser.report().text("roots");
+        fullObservations.put(host, new FullObservation(clock.now(), roots, facts));
         return new Reached(host, evidence(host, start), facts);
     }
 
     /// Redacts the journal lines, which may contain anything.
     private Facts redactLogLines(Facts facts) {
         var symptoms = facts.symptoms();
-        return symptoms.lastLines().isEmpty()
-                ? facts
-                : facts.with(symptoms.saying(
-                        redaction.redactLines(symptoms.lastLines().stream()).toList()));
+        var lines = redaction.redactLines(symptoms.lastLines().stream()).toList();
+        return symptoms.lastLines().isEmpty() ? facts : facts.with(symptoms.saying(lines));
     }
 
     private Evidence evidence(Address host, long start) {

@@ -66,15 +66,13 @@ record HostProbeRunner(Redactor redaction, String walDirectory) {
     /// The login shell may have printed something before the script began.
     private Map<Probe, Probe.Result> parseResults(String out, List<Probe> sent) {
         var results = new HashMap<Probe, Probe.Result>();
-        out.lines()
-                .dropWhile(line -> !line.endsWith("begun"))
-                .map(LINE::matcher)
-                .forEach(line -> {
-                    var number = line.matches() ? Integer.parseInt(line.group(1)) : 0;
-                    if (number >= 1 && number <= sent.size()) {
-                        results.put(sent.get(number - 1), toResult(Integer.parseInt(line.group(2)), line.group(3)));
-                    }
-                });
+        for (var text : out.lines().dropWhile(line -> !line.endsWith("begun")).toList()) {
+            var line = LINE.matcher(text);
+            var number = line.matches() ? Integer.parseInt(line.group(1)) : 0;
+            if (number >= 1 && number <= sent.size()) {
+                results.put(sent.get(number - 1), toResult(Integer.parseInt(line.group(2)), line.group(3)));
+            }
+        }
         return results;
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.host;
 
+import dev.quorate.host.reading.ScriptOutput;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,14 +25,12 @@ final class JournalCursor {
 
     private static String formatTime(String cursor, String before, String between) {
         var micros = readHexField(cursor, "t=");
+        if (micros.isEmpty()) {
+            return "";
+        }
         try {
-            return micros.isEmpty()
-                    ? ""
-                    : before
-                            + between
-                            + Instant.EPOCH
-                                    .plus(micros.getAsLong(), ChronoUnit.MICROS)
-                                    .truncatedTo(ChronoUnit.SECONDS);
+            var time = Instant.EPOCH.plus(micros.getAsLong(), ChronoUnit.MICROS);
+            return before + between + time.truncatedTo(ChronoUnit.SECONDS);
         } catch (DateTimeException | ArithmeticException e) {
             return "";
         }
@@ -46,10 +45,6 @@ final class JournalCursor {
     }
 
     private static String readField(String cursor, String name) {
-        return Arrays.stream(cursor.split(";", -1))
-                .filter(field -> field.startsWith(name))
-                .map(field -> field.substring(name.length()))
-                .findFirst()
-                .orElse("");
+        return ScriptOutput.findAfterPrefix(Arrays.stream(cursor.split(";", -1)), name);
     }
 }

@@ -3,7 +3,6 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostReader.JournalTail;
-import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.script.ScriptCommand;
@@ -18,7 +17,6 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,17 +67,12 @@ final class JournalFollower implements JournalTail {
 
     /// `container` names a podman container whose log may be a file, or is empty.
     static JournalTail start(
-            SshConnection connection,
-            String unit,
-            String container,
-            Redactor redaction,
-            Clock clock,
-            Consumer<String> sink) {
+            SshConnection connection, String unit, String container, Clock clock, JournalLineParser lines) {
         if (!ScriptArguments.isUnit(unit)) {
             LOG.warn("no journal is followed: the unit has a name that no command may name");
             return JournalTail.NONE;
         }
-        var following = new JournalFollower(connection, unit, container, clock, new JournalLineParser(redaction, sink));
+        var following = new JournalFollower(connection, unit, container, clock, lines);
         following.thread.start();
         following.waitUntilSent();
         return following;

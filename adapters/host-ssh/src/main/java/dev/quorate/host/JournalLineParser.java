@@ -84,10 +84,7 @@ final class JournalLineParser {
             return;
         }
         if (ContainerLogParser.isContainerLine(line)) {
-            file.parseIfNew(line, Instant.EPOCH.plus(from, ChronoUnit.MICROS))
-                    .map(redaction::redactNext)
-                    .map(OutputGapMarker::escapeHostLine)
-                    .ifPresent(sink);
+            file.parseIfNew(line, Instant.EPOCH.plus(from, ChronoUnit.MICROS)).ifPresent(this::emitLine);
             return;
         }
         try {
@@ -95,6 +92,10 @@ final class JournalLineParser {
         } catch (JsonProcessingException e) {
             sink.accept(OutputGapMarker.of("an entry of the journal that cannot be read"));
         }
+    }
+
+    private void emitLine(String line) {
+        sink.accept(OutputGapMarker.escapeHostLine(redaction.redactNext(line)));
     }
 
     private void parseStartTime(String micros) {
@@ -117,11 +118,7 @@ final class JournalLineParser {
         if (isSuppression(entry)) {
             sink.accept(OutputGapMarker.of(entry.path(DROPPED).asText() + SUPPRESSED));
         } else {
-            readMessage(entry.path("MESSAGE"))
-                    .lines()
-                    .map(redaction::redactNext)
-                    .map(OutputGapMarker::escapeHostLine)
-                    .forEach(sink);
+            readMessage(entry.path("MESSAGE")).lines().forEach(this::emitLine);
         }
         if (ScriptArguments.isCursor(reached)) {
             cursor = reached;

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// The hosts of one cluster over SSH. Keeps a connection to each and a second one for work on data, with at
 /// most eight commands at once on either; all methods may be called from any number of threads.
@@ -93,15 +94,15 @@ public final class SshHosts implements HostPort, AutoCloseable {
             HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline) {
         var connection = connectionFor(host.address());
         var until = Deadline.after(deadline);
+        Function<ScriptCommand, Optional<String>> script =
+                command -> connection.run(command, until) instanceof ScriptOutcome.Exited exited
+                        ? Optional.of(exited.out())
+                        : Optional.empty();
+        Function<List<Probe>, Map<Probe, Probe.Result>> probe =
+                probes -> new HostProbeRunner(redaction, "").run(probes, connection, until);
         return host.unit()
-                .flatMap(unit -> new HostCertificateReader(
-                                host.address(),
-                                new TlsFiles(unit),
-                                command -> connection.run(command, until) instanceof ScriptOutcome.Exited exited
-                                        ? Optional.of(exited.out())
-                                        : Optional.empty(),
-                                probes -> new HostProbeRunner(redaction, "").run(probes, connection, until))
-                        .readCertificates(peers, callsItself));
+                .map(unit -> new HostCertificateReader(host.address(), new TlsFiles(unit), script, probe))
+                .flatMap(reader -> reader.readCertificates(peers, callsItself));
     }
 
     @Override
@@ -142,7 +143,8 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
-        return JournalFollower.start(connectionFor(host), unit, observer.logContainer(host), redaction, clock, line);
+        var lines = new JournalLineParser(redaction, line);
+        return JournalFollower.start(connectionFor(host), unit, observer.logContainer(host), clock, lines);
     }
 
     @Override

@@ -25,12 +25,15 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
     private UnitFacts withRunContainer(UnitFacts unit, ContainerRun run) {
         var variables = new TreeMap<String, String>();
         var unread = new ArrayList<String>();
-        run.values("--env-file")
-                .forEach(path -> report.findSection("variables-file", path)
-                        .ifPresentOrElse(
-                                file -> variables.putAll(ContainerRun.variables(
-                                        file.text("variables").lines(), unit.environment())),
-                                () -> unread.add(path)));
+        for (var path : run.values("--env-file").toList()) {
+            var file = report.findSection("variables-file", path);
+            if (file.isPresent()) {
+                variables.putAll(
+                        ContainerRun.variables(file.get().text("variables").lines(), unit.environment()));
+            } else {
+                unread.add(path);
+            }
+        }
         variables.putAll(run.variables(unit.environment()));
         var mounts = run.mounts();
         mounts.replaceAll((_, source) -> source.startsWith("/") ? source : findVolumePath(source));
@@ -38,19 +41,12 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
                 && parseNumber(report.text("uptime")) - systemd.activeSinceSeconds() < SETTLED_SECONDS;
         var state = new UnitState(
                 young && unit.running() ? "activating" : unit.activeState(), unit.subState(), unit.mainPid());
-        return copyUnit(
-                unit,
-                state,
-                unit.enablement(),
-                new Container(run.engine(), run.image(), run.command(), variables, mounts, unread, ""));
+        var container = new Container(run.engine(), run.image(), run.command(), variables, mounts, unread, "");
+        return copyUnit(unit, state, unit.enablement(), container);
     }
 
     private String findVolumePath(String name) {
-        return report.values("volume").stream()
-                .filter(line -> line.startsWith(name + " "))
-                .map(line -> line.substring(name.length() + 1))
-                .findFirst()
-                .orElse("");
+        return ScriptOutput.findAfterPrefix(report.values("volume").stream(), name + " ");
     }
 
     private record UnitState(String active, String sub, long pid) {}
@@ -64,10 +60,8 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
     private UnitState readPodState(UnitFacts kubelet, boolean parked) {
         var process = report.text("pod-process").split(" ", -1);
         if (process.length == 2) {
-            return new UnitState(
-                    process[1].isEmpty() || parseNumber(process[1]) >= SETTLED_SECONDS ? "active" : "activating",
-                    "running",
-                    parseNumber(process[0]));
+            var isSettled = process[1].isEmpty() || parseNumber(process[1]) >= SETTLED_SECONDS;
+            return new UnitState(isSettled ? "active" : "activating", "running", parseNumber(process[0]));
         }
         if (kubelet.stopped()) {
             return new UnitState(kubelet.activeState(), kubelet.subState(), 0);

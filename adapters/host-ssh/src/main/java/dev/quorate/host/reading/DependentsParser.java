@@ -21,11 +21,7 @@ record DependentsParser(UnitProperties etcd, Map<String, UnitProperties> units) 
 
     record UnitProperties(String block) {
         String readProperty(String property) {
-            return block.lines()
-                    .filter(line -> line.startsWith(property + "="))
-                    .map(line -> line.substring(property.length() + 1))
-                    .findFirst()
-                    .orElse("");
+            return ScriptOutput.findAfterPrefix(block.lines(), property + "=");
         }
 
         List<String> readUnitNames(List<String> properties) {

@@ -33,14 +33,11 @@ final class EtcdConfigParser {
     private static void addSettings(String prefix, JsonNode block, Map<String, String> settings) {
         block.properties().forEach(entry -> {
             var key = prefix + entry.getKey();
-            if (entry.getValue().isObject()) {
-                addSettings(key + ".", entry.getValue(), settings);
-            } else if (!entry.getValue().isNull()) {
-                settings.put(
-                        key,
-                        entry.getValue().isValueNode()
-                                ? entry.getValue().asText()
-                                : entry.getValue().toString());
+            var value = entry.getValue();
+            if (value.isObject()) {
+                addSettings(key + ".", value, settings);
+            } else if (!value.isNull()) {
+                settings.put(key, value.isValueNode() ? value.asText() : value.toString());
             }
         });
     }

@@ -38,28 +38,27 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
             Pattern.compile(":(\\d{1,5}) .*?users:\\(\\(\"([^\"]{1,64})\",pid=" + NUMBER);
 
     public HostExam parse(Map<Role, String> certificateFiles) {
+        var lines = new HostLogParser(report, redaction).parseLines();
+        var certificates = parseCertificates(certificateFiles);
+        var disks = report.values("disk").stream()
+                .distinct()
+                .flatMap(disk -> parseDisk(disk).stream())
+                .toList();
+        var files = parseFiles(String.join("\n", report.values("files")));
+        var addresses =
+                findMatches(ADDRESS, "addresses").map(found -> found.group(1)).toList();
         return new HostExam(
-                        new HostLogParser(report, redaction).parseLines(),
-                        parseCertificates(certificateFiles),
-                        report.values("disk").stream()
-                                .distinct()
-                                .flatMap(disk -> parseDisk(disk).stream())
-                                .toList(),
-                        parseFiles(String.join("\n", report.values("files"))),
-                        parseMemory(),
-                        parseProcess(),
-                        findMatches(ADDRESS, "addresses")
-                                .map(found -> found.group(1))
-                                .toList(),
-                        findMatches(LISTENER, "listeners")
-                                .map(found -> new HostExam.Listener(
-                                        Integer.parseInt(found.group(1)),
-                                        parseGroup(found, 3),
-                                        redaction.redactLine(found.group(2))))
-                                .distinct()
-                                .toList())
+                        lines, certificates, disks, files, parseMemory(), parseProcess(), addresses, parseListeners())
                 .with(parseTimes(), SocketStatsParser.parse(report.text("connections")))
                 .with(parseLookups());
+    }
+
+    private List<HostExam.Listener> parseListeners() {
+        return findMatches(LISTENER, "listeners")
+                .map(found -> new HostExam.Listener(
+                        Integer.parseInt(found.group(1)), parseGroup(found, 3), redaction.redactLine(found.group(2))))
+                .distinct()
+                .toList();
     }
 
     private HostLookups parseLookups() {
@@ -77,10 +76,10 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
 
     private HostTimes parseTimes() {
         var files = new HashMap<String, HostTimes.File>();
-        findMatches(DATED, "setup")
-                .forEach(file -> files.put(
-                        file.group(3),
-                        new HostTimes.File(Instant.ofEpochSecond(parseGroup(file, 1)), parseGroup(file, 2))));
+        for (var file : findMatches(DATED, "setup").toList()) {
+            var written = Instant.ofEpochSecond(parseGroup(file, 1));
+            files.put(file.group(3), new HostTimes.File(written, parseGroup(file, 2)));
+        }
         return new HostTimes(
                 findSeconds("clock").flatMap(now -> findSeconds("age").map(age -> Instant.ofEpochSecond(now - age))),
                 findSeconds("ready").map(Instant::ofEpochSecond),
@@ -141,16 +140,14 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
     }
 
     private Optional<EtcdProcess> parseProcess() {
+        var resident = findNumber("process", "VmRSS:").orElse(0L) * KIB;
+        var open = findNumber("process", "open").orElse(0L);
+        var mostOpen = findNumber("process", "Max open files").orElse(Long.MAX_VALUE);
         return findNumber("process", "Pid:")
                 .flatMap(pid -> findNumber("process", "started")
-                        .map(started -> new EtcdProcess(
-                                pid,
-                                parseProcessState(),
-                                Instant.ofEpochSecond(started),
-                                findNumber("process", "VmRSS:").orElse(0L) * KIB,
-                                findNumber("process", "open").orElse(0L),
-                                findNumber("process", "Max open files").orElse(Long.MAX_VALUE),
-                                parseThrottling())));
+                        .map(Instant::ofEpochSecond)
+                        .map(at -> new EtcdProcess(
+                                pid, parseProcessState(), at, resident, open, mostOpen, parseThrottling())));
     }
 
     private EtcdProcess.State parseProcessState() {

@@ -34,9 +34,9 @@ import java.util.stream.Stream;
 
 /// Converts the report from a host into the core's types.
 ///
-/// - `told`: the data directory, if the caller knows it; otherwise it comes from the unit's settings
+/// - `knownDirectory`: the data directory, if the caller knows it; otherwise it comes from the unit's settings
 /// - `remembered`: the cached versions of programs that have not changed since we asked them
-public record HostFactsParser(ScriptOutput report, Optional<String> told, Optional<Versions> remembered) {
+public record HostFactsParser(ScriptOutput report, Optional<String> knownDirectory, Optional<Versions> remembered) {
     /// The output of `date +%s.%N`. Any other format could be a number that takes forever to compute with.
     private static final Pattern TIME = Pattern.compile("\\d{1,11}\\.\\d{1,9}");
 
@@ -71,22 +71,23 @@ public record HostFactsParser(ScriptOutput report, Optional<String> told, Option
     /// Completes a brief observation with the facts of the last full observation in the same boot.
     public Optional<Facts> updateFacts(Facts whole) {
         var bootId = report.text("boot").replace("-", "");
-        return report.has("end") && !report.has("unanswered") && !isGarbled(report) && bootId.equals(whole.bootId())
-                ? Optional.of(new Facts(
-                        report.text("machine"),
-                        bootId,
-                        report.text("host"),
-                        whole.skew(),
-                        findOwner(),
-                        findDataDirectory().map(this::parseDataDirectory),
-                        whole.freeBytes(),
-                        findDataDirectory().map(this::sumMemberBytes).orElse(0L),
-                        whole.etcdVersion(),
-                        whole.tools(),
-                        whole.symptoms(),
-                        whole.toolVersions(),
-                        parseDependents()))
-                : Optional.empty();
+        if (!report.has("end") || report.has("unanswered") || isGarbled(report) || !bootId.equals(whole.bootId())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Facts(
+                report.text("machine"),
+                bootId,
+                report.text("host"),
+                whole.skew(),
+                findOwner(),
+                findDataDirectory().map(this::parseDataDirectory),
+                whole.freeBytes(),
+                findDataDirectory().map(this::sumMemberBytes).orElse(0L),
+                whole.etcdVersion(),
+                whole.tools(),
+                whole.symptoms(),
+                whole.toolVersions(),
+                parseDependents()));
     }
 
     /// Whether busctl printed something that is no reply of systemd. That says nothing about the unit.
@@ -98,7 +99,8 @@ public record HostFactsParser(ScriptOutput report, Optional<String> told, Option
 
     /// Returns the data directory without a trailing slash, if it is known and is a path that we may read.
     public Optional<String> findDataDirectory() {
-        return told.or(() -> parseUnit().flatMap(unit -> unit.onHost("ETCD_DATA_DIR")))
+        return knownDirectory
+                .or(() -> parseUnit().flatMap(unit -> unit.onHost("ETCD_DATA_DIR")))
                 .map(path -> path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path)
                 .filter(ScriptArguments::isPath);
     }
@@ -193,28 +195,21 @@ public record HostFactsParser(ScriptOutput report, Optional<String> told, Option
         // A manager's files identify it even if its etcd is down, and show which manager is behind a kubelet.
         var installed =
                 report.value("manager").filter(name -> Distribution.named(name).isPresent());
-        if (installed.isPresent()
-                && (foreign.isPresent()
-                        || parseUnit().isEmpty()
-                        || findContainer().isPresent())) {
+        var unit = parseUnit();
+        var inContainer = unit.filter(one -> one.container().isPresent());
+        if (installed.isPresent() && (foreign.isPresent() || unit.isEmpty() || inContainer.isPresent())) {
             return new Foreign(installed.get());
         }
-        if (foreign.isPresent()
-                && parseUnit()
-                        .filter(unit -> unit.container().isPresent() && !unit.stopped())
-                        .isEmpty()) {
+        if (foreign.isPresent() && inContainer.filter(one -> !one.stopped()).isEmpty()) {
             return new Foreign(foreign.get());
         }
-        return parseUnit()
-                .<Owner>map(Unit::new)
+        return unit.<Owner>map(Unit::new)
                 .orElseGet(() -> new Nobody(portOwners.describe() + "; " + explainMissingUnit()));
     }
 
     private String explainMissingUnit() {
         var unit = report.text("unit");
-        if (UnitParser.of(report.text("properties"))
-                .filter(UnitParser::isInstalled)
-                .isPresent()) {
+        if (findInstalledUnit().isPresent()) {
             return unit + " is installed, but " + Container.MANIFEST
                     + " is missing, or is no manifest of under 64 KiB with a container called etcd";
         }
@@ -224,17 +219,17 @@ public record HostFactsParser(ScriptOutput report, Optional<String> told, Option
                 : unit + " is not installed";
     }
 
+    private Optional<UnitParser> findInstalledUnit() {
+        return UnitParser.of(report.text("properties")).filter(UnitParser::isInstalled);
+    }
+
     private Optional<UnitFacts> parseUnit() {
-        return UnitParser.of(report.text("properties"))
-                .filter(UnitParser::isInstalled)
-                .flatMap(unit -> new ContainerParser(report, unit)
-                        .addContainer(unit.toFacts(
-                                DropInParser.parse(report.text("drop-ins")),
-                                report.values("settings"),
-                                parseConfigFile(unit),
-                                report.values("settings-of-ours").stream()
-                                        .flatMap(line -> DropInParser.parse(line).stream())
-                                        .toList())));
+        return findInstalledUnit().flatMap(unit -> {
+            var dropIns = DropInParser.parse(report.text("drop-ins"));
+            var ours = report.values("settings-of-ours").stream().flatMap(line -> DropInParser.parse(line).stream());
+            var facts = unit.toFacts(dropIns, report.values("settings"), parseConfigFile(unit), ours.toList());
+            return new ContainerParser(report, unit).addContainer(facts);
+        });
     }
 
     /// A configuration file that could not be read has no settings, and no plan is based on it.
@@ -248,13 +243,9 @@ public record HostFactsParser(ScriptOutput report, Optional<String> told, Option
     private DataDirectory parseDataDirectory(String path) {
         var seen = report.sectionOrEmpty("directory", path);
         var mode = seen.text("mode").lines().findFirst().orElse("").split(" ", 3);
-        return new DataDirectory(
-                        path,
-                        seen.has("mode"),
-                        mode[0],
-                        mode.length > 1 ? mode[1] : "",
-                        seen.values("entry").stream().distinct().toList(),
-                        seen.value("wal").map(Base64.getMimeDecoder()::decode).flatMap(WalHeader::readIdentity))
+        var entries = seen.values("entry").stream().distinct().toList();
+        var wal = seen.value("wal").map(Base64.getMimeDecoder()::decode).flatMap(WalHeader::readIdentity);
+        return new DataDirectory(path, seen.has("mode"), mode[0], mode.length > 1 ? mode[1] : "", entries, wal)
                 .at(parseDataTimes(seen.text("mode")));
     }
 
@@ -267,14 +258,11 @@ public record HostFactsParser(ScriptOutput report, Optional<String> told, Option
                 .filter(fields ->
                         fields.length == 5 && fields[2].matches("\\d{1,11}") && fields[3].matches("\\d{1,11}"))
                 .toList();
-        return lines.stream()
-                .skip(1)
-                .map(fields -> Instant.ofEpochSecond(Long.parseLong(fields[3])))
-                .max(Comparator.naturalOrder())
-                .map(written -> new DataTimes(
-                        written,
-                        Optional.of(Instant.ofEpochSecond(Long.parseLong(lines.getFirst()[2])))
-                                .filter(Instant.EPOCH::isBefore)));
+        var times = lines.stream().skip(1).map(fields -> Instant.ofEpochSecond(Long.parseLong(fields[3])));
+        return times.max(Comparator.naturalOrder()).map(written -> {
+            var born = Instant.ofEpochSecond(Long.parseLong(lines.getFirst()[2]));
+            return new DataTimes(written, Optional.of(born).filter(Instant.EPOCH::isBefore));
+        });
     }
 
     private Symptoms parseSymptoms(String path) {

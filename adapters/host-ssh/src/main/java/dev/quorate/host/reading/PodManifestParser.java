@@ -67,9 +67,9 @@ final class PodManifestParser {
                 .map(JsonNode::asText)
                 .toList();
         var variables = new TreeMap<String, String>();
-        etcd.path("env")
-                .forEach(one -> variables.put(
-                        one.path("name").asText(), one.path("value").asText()));
+        for (var variable : etcd.path("env")) {
+            variables.put(variable.path("name").asText(), variable.path("value").asText());
+        }
         var mounts = new TreeMap<String, String>();
         etcd.path("volumeMounts")
                 .forEach(mount -> mounts.put(mount.path("mountPath").asText(), findHostPath(root, mount)));
@@ -81,15 +81,12 @@ final class PodManifestParser {
     }
 
     private static String findHostPath(JsonNode root, JsonNode mount) {
-        return root.path("spec")
-                .path("volumes")
-                .valueStream()
-                .filter(volume -> volume.path("name").equals(mount.path("name"))
-                        && volume.has("hostPath")
-                        && !mount.has("subPathExpr"))
-                .map(volume -> volume.path("hostPath").path("path").asText() + "/"
-                        + mount.path("subPath").asText())
-                .findFirst()
-                .orElse("");
+        for (var volume : root.path("spec").path("volumes")) {
+            if (volume.path("name").equals(mount.path("name")) && volume.has("hostPath") && !mount.has("subPathExpr")) {
+                var path = volume.path("hostPath").path("path").asText();
+                return path + "/" + mount.path("subPath").asText();
+            }
+        }
+        return "";
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The processes that listen on etcd's ports, and whether something other than a unit manages one of them.
 record PortOwners(List<ListeningProcess> holders) {
@@ -42,30 +43,25 @@ record PortOwners(List<ListeningProcess> holders) {
 
     Optional<String> findForeignManager() {
         return holders.stream()
-                .filter(listeningProcess -> PROGRAMS.stream().anyMatch(listeningProcess.program()::startsWith))
-                .flatMap(listeningProcess -> findManager(listeningProcess).stream())
+                .filter(process -> PROGRAMS.stream().anyMatch(process.program()::startsWith))
+                .flatMap(process -> findManager(process).stream())
                 .findFirst();
     }
 
     String describe() {
+        var programs = holders.stream().map(ListeningProcess::program).distinct();
         return holders.isEmpty()
                 ? "no process listens on port 2379 or 2380"
-                : "ports 2379 and 2380 belong to "
-                        + String.join(
-                                ", ",
-                                holders.stream()
-                                        .map(ListeningProcess::program)
-                                        .distinct()
-                                        .toList());
+                : "ports 2379 and 2380 belong to " + programs.collect(Collectors.joining(", "));
     }
 
-    private static Optional<String> findManager(ListeningProcess listeningProcess) {
-        if (OWN_UNIT.matcher(listeningProcess.groups()).find()) {
+    private static Optional<String> findManager(ListeningProcess process) {
+        if (OWN_UNIT.matcher(process.groups()).find()) {
             return Optional.empty();
         }
-        var place = listeningProcess.groups() + "\n" + listeningProcess.program();
+        var place = process.groups() + "\n" + process.program();
         return MANAGERS.stream()
-                .filter(keeper -> place.contains(keeper.getKey()))
+                .filter(manager -> place.contains(manager.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }

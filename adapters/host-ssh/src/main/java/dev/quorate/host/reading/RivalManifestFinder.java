@@ -18,30 +18,27 @@ record RivalManifestFinder(ScriptOutput report, Container pod) {
     List<Container.Rival> findRivals() {
         return report.values("other-manifest-file").stream()
                 .filter(path -> path.startsWith(Container.MANIFESTS + "/"))
-                .flatMap(path -> report
-                        .findSection("other-manifest-file", path)
-                        .flatMap(file -> parseRival(path, file.text("other-manifest")))
-                        .stream())
+                .flatMap(path -> parseRival(path).stream())
                 .toList();
     }
 
-    private Optional<Container.Rival> parseRival(String path, String text) {
+    private Optional<Container.Rival> parseRival(String path) {
+        var text = report.sectionOrEmpty("other-manifest-file", path).text("other-manifest");
         var root = PodManifestParser.parseTree(text);
         if (root.isEmpty()) {
             // kubelet may read what we cannot.
             return findSetting(pod, "data-dir")
-                    .filter(data -> Pattern.compile("data-dir=" + Pattern.quote(data) + "(?![\\w./-])")
-                            .matcher(text)
-                            .find())
+                    .map(data -> Pattern.compile("data-dir=" + Pattern.quote(data) + "(?![\\w./-])"))
+                    .filter(flag -> flag.matcher(text).find())
                     .map(_ -> new Container.Rival(path, true));
         }
         var containers = PodManifestParser.listContainers(root.get());
         var samePod = PodManifestParser.parseTree(pod.template())
                 .map(RivalManifestFinder::podName)
                 .equals(root.map(RivalManifestFinder::podName));
+        var ours = findDataDirectory(pod);
         var onData = containers.stream()
-                .filter(other -> findDataDirectory(other).isPresent()
-                        && findDataDirectory(other).equals(findDataDirectory(pod)))
+                .filter(other -> ours.isPresent() && findDataDirectory(other).equals(ours))
                 .toList();
         var onPorts = root.get().path("spec").path("hostNetwork").asBoolean()
                 && containers.stream().anyMatch(this::sharesPort);
@@ -68,10 +65,8 @@ record RivalManifestFinder(ScriptOutput report, Container pod) {
 
     private record Listener(String address, String port) {
         boolean collidesWith(Listener other) {
-            return port.equals(other.port)
-                    && (address.equals(other.address)
-                            || EVERY_ADDRESS.contains(address)
-                            || EVERY_ADDRESS.contains(other.address));
+            var onEveryAddress = EVERY_ADDRESS.contains(address) || EVERY_ADDRESS.contains(other.address);
+            return port.equals(other.port) && (address.equals(other.address) || onEveryAddress);
         }
     }
 

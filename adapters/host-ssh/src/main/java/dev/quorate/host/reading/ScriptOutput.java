@@ -3,6 +3,7 @@ package dev.quorate.host.reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What look.sh printed: pairs of a key and a value, each ended by NUL.
 public record ScriptOutput(List<Pair> pairs) {
@@ -25,6 +26,12 @@ public record ScriptOutput(List<Pair> pairs) {
             at = end + 1;
         }
         return new ScriptOutput(pairs);
+    }
+
+    /// Returns the rest of the first text that starts with `prefix`, or an empty string.
+    public static String findAfterPrefix(Stream<String> texts, String prefix) {
+        var found = texts.filter(text -> text.startsWith(prefix)).findFirst();
+        return found.map(text -> text.substring(prefix.length())).orElse("");
     }
 
     public boolean has(String key) {

@@ -28,11 +28,7 @@ final class SocketStatsParser {
 
     /// `ss` leaves out a figure that is zero.
     private static long readCounter(MatchResult connection, String name) {
-        return Pattern.compile("\\b" + name + ":(\\d{1,15})")
-                .matcher(connection.group(3))
-                .results()
-                .mapToLong(found -> Long.parseLong(found.group(1)))
-                .findFirst()
-                .orElse(0);
+        var found = Pattern.compile("\\b" + name + ":(\\d{1,15})").matcher(connection.group(3));
+        return found.find() ? Long.parseLong(found.group(1)) : 0;
     }
 }

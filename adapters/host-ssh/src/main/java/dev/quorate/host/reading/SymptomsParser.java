@@ -51,26 +51,21 @@ record SymptomsParser(ScriptOutput report, ScriptOutput directory) {
     }
 
     static Optional<Symptoms.Certificate> certificate(String path, String pem) {
-        return CertificateChain.parse(pem)
-                .map(chain -> new Symptoms.Certificate(
-                        path,
-                        chain.from(),
-                        chain.until(),
-                        chain.names().stream()
-                                .filter(NAME.asMatchPredicate())
-                                .collect(Collectors.toCollection(TreeSet::new))));
+        return CertificateChain.parse(pem).map(chain -> {
+            var names = new TreeSet<>(chain.names());
+            names.removeIf(NAME.asMatchPredicate().negate());
+            return new Symptoms.Certificate(path, chain.from(), chain.until(), names);
+        });
     }
 
     /// Parses `yes DEVICE DIRECTORY UNIT`. The first word is `no` if the device is missing.
     private static Optional<Symptoms.AbsentMount> parseAbsentMount(String line) {
         var words = line.split(" ", -1);
-        return words.length == 4
-                        && DEVICE.matcher(words[1]).matches()
-                        && ScriptArguments.isPath(words[2])
-                        && (words[3].isEmpty() || DEVICE.matcher(words[3]).matches())
-                ? Optional.of(new Symptoms.AbsentMount(
-                        words[1].replace("\"", ""), words[2], words[3], words[0].equals("yes")))
-                : Optional.empty();
+        if (words.length != 4 || !DEVICE.matcher(words[1]).matches() || !ScriptArguments.isPath(words[2])) {
+            return Optional.empty();
+        }
+        var mount = new Symptoms.AbsentMount(words[1].replace("\"", ""), words[2], words[3], words[0].equals("yes"));
+        return words[3].isEmpty() || DEVICE.matcher(words[3]).matches() ? Optional.of(mount) : Optional.empty();
     }
 
     /// `stat` prints the directory's line, then one line per file with its mode and owner.

@@ -46,11 +46,9 @@ public final class SystemdWarnings {
     private static Optional<String> parseJournalEntry(String unit, String json) {
         try {
             var entry = JSON.readTree(json);
-            return isWarning(entry)
-                            && (readField(entry, "UNIT").equals(unit)
-                                    || readField(entry, "MESSAGE").contains(unit))
-                    ? Optional.of(readField(entry, "MESSAGE"))
-                    : Optional.empty();
+            var message = readField(entry, "MESSAGE");
+            var isAboutUnit = readField(entry, "UNIT").equals(unit) || message.contains(unit);
+            return isWarning(entry) && isAboutUnit ? Optional.of(message) : Optional.empty();
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }

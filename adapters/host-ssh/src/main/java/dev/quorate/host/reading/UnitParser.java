@@ -13,12 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// A unit's properties, read from systemd's bus. Each value is exact; none is parsed from prose.
-final class UnitParser {
-    private final Map<String, JsonNode> unit;
-
-    private UnitParser(Map<String, JsonNode> unit) {
-        this.unit = unit;
-    }
+record UnitParser(Map<String, JsonNode> unit) {
 
     /// Returns empty if `reply` is not the output of `busctl call ... GetAll`.
     static Optional<UnitParser> of(String reply) {

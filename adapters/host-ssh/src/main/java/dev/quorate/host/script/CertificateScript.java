@@ -20,10 +20,8 @@ public final class CertificateScript {
                                 one -> one.getKey().matches("ETCD_[A-Z_]+") && ScriptArguments.isPath(one.getValue()));
             case Action.DiscardCertificates _, Action.InstallCertificates _, Action.RestoreCertificates _ -> true;
         };
-        return fits
-                        && !action.files().isEmpty()
-                        && action.files().stream().allMatch(ScriptArguments::isPath)
-                        && ScriptArguments.isSuffix(action.suffix())
+        var hasPaths = !action.files().isEmpty() && action.files().stream().allMatch(ScriptArguments::isPath);
+        return fits && hasPaths && ScriptArguments.isSuffix(action.suffix())
                 ? Optional.empty()
                 : Optional.of("The path of a certificate has characters that I do not allow");
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -35,11 +36,8 @@ final class ForwardedChannel extends DirectConnection {
     void open(Deadline deadline) throws IOException {
         // A write blocks while the network takes nothing.
         Thread.ofVirtual().name("ssh-forward").start(this::requestOpen);
-        await(
-                () -> received.contains(Message.CHANNEL_OPEN_CONFIRMATION)
-                        || received.contains(Message.CHANNEL_OPEN_FAILURE)
-                        || isBroken,
-                deadline.remainingMillis());
+        var answers = List.of(Message.CHANNEL_OPEN_CONFIRMATION, Message.CHANNEL_OPEN_FAILURE);
+        await(() -> answers.stream().anyMatch(received::contains) || isBroken, deadline.remainingMillis());
         if (isBroken) {
             throw new ConnectionException("the connection broke");
         }

@@ -114,10 +114,8 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
 
     /// Returns the fingerprint as `ssh-keygen -l` prints it.
     static String fingerprint(PublicKey key) {
-        return "SHA256:"
-                + Base64.getEncoder()
-                        .withoutPadding()
-                        .encodeToString(Sha256.newDigest().digest(encodeKey(key)));
+        var digest = Sha256.newDigest().digest(encodeKey(key));
+        return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
     }
 
     private static byte[] encodeKey(PublicKey key) {
@@ -152,12 +150,10 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
         }
 
         private static Stream<String> encodeKeys(PublicKey shown) {
-            return Stream.concat(
-                            Stream.of(encodeKey(shown)),
-                            shown instanceof Certificate<?> certificate
-                                    ? Stream.of(encodeKey(certificate.getKey()), certificate.getSignatureKey())
-                                    : Stream.empty())
-                    .map(Base64.getEncoder()::encodeToString);
+            var keys = shown instanceof Certificate<?> certificate
+                    ? Stream.of(encodeKey(shown), encodeKey(certificate.getKey()), certificate.getSignatureKey())
+                    : Stream.of(encodeKey(shown));
+            return keys.map(Base64.getEncoder()::encodeToString);
         }
     }
 }

@@ -62,7 +62,7 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
         return run(command, _ -> {}, deadline);
     }
 
-    /// Runs a command whose output is too long for an [ScriptOutcome]: `reader` reads stdout as it arrives.
+    /// Runs a command whose output is too long for a [ScriptOutcome]: `reader` reads stdout as it arrives.
     public ScriptOutcome run(ScriptCommand command, StreamDrainer.PrefixReader reader, Deadline deadline) {
         var sending = deadline.orSooner(START_TIMEOUT);
         if (!acquireChannel(sending)) {
@@ -86,15 +86,12 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
     private ScriptOutcome blameJumpHost(ScriptOutcome answer) {
         return switch (answer) {
             case ScriptOutcome.Exited _ -> answer;
-            case ScriptOutcome.NotSent(var obstacle, _, _) ->
-                DOUBTFUL.contains(obstacle)
-                        ? jump.flatMap(SshForwarder::findFailure)
-                                .<ScriptOutcome>map(why -> why)
-                                .orElse(answer)
-                        : answer;
+            case ScriptOutcome.NotSent notSent when !DOUBTFUL.contains(notSent.obstacle()) -> answer;
+            case ScriptOutcome.NotSent notSent ->
+                jump.flatMap(SshForwarder::findFailure).orElse(notSent);
             case ScriptOutcome.Lost _ ->
                 jump.flatMap(SshForwarder::findFailure)
-                        .<ScriptOutcome>map(trouble -> new ScriptOutcome.Lost(trouble.obstacle(), trouble.why()))
+                        .<ScriptOutcome>map(failure -> new ScriptOutcome.Lost(failure.obstacle(), failure.why()))
                         .orElse(answer);
         };
     }

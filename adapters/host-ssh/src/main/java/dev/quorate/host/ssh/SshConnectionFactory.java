@@ -25,7 +25,7 @@ public final class SshConnectionFactory {
         DATA
     }
 
-    private record JumpHostKey(SshSettings.Login login, Purpose lane) {}
+    private record JumpHostKey(SshSettings.Login login, Purpose purpose) {}
 
     public SshConnectionFactory(Clock clock) {
         this.clock = clock;

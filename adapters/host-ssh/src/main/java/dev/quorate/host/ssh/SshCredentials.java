@@ -75,10 +75,8 @@ final class SshCredentials {
                 + login.user();
         if (!problems.isEmpty()) {
             var problem = problems.getLast();
-            return new ScriptOutcome.NotSent(
-                    HostView.Obstacle.LOGIN,
-                    agentDeclined ? problem.why() : refused + ", and " + problem.why(),
-                    problem.instead());
+            var why = agentDeclined ? problem.why() : refused + ", and " + problem.why();
+            return new ScriptOutcome.NotSent(HostView.Obstacle.LOGIN, why, problem.instead());
         }
         var key = login.keys()
                 .file()
@@ -111,9 +109,8 @@ final class SshCredentials {
     }
 
     private byte[] sign(KeyProvider key, String algorithm, byte[] data) throws IOException {
-        var signature = Factory.Named.Util.create(
-                        client.getTransport().getConfig().getKeyAlgorithms(), algorithm)
-                .newSignature();
+        var algorithms = client.getTransport().getConfig().getKeyAlgorithms();
+        var signature = Factory.Named.Util.create(algorithms, algorithm).newSignature();
         signature.initSign(key.getPrivate());
         signature.update(data);
         return new Buffer.PlainBuffer()

@@ -51,16 +51,17 @@ final class SshKeyLoader {
             return key;
         } catch (IOException | RuntimeException | NoClassDefFoundError e) {
             // sshj would need BouncyCastle for an encrypted key in one of the older formats.
+            var why = "the private key " + file + " cannot be used";
+            if (passphraseFile.isPresent()) {
+                throw new UnusableKeyException(
+                        why + " with the passphrase in " + passphraseFile.get(),
+                        "Check the passphrase. The key must be in OpenSSH's format; `ssh-keygen -p -f " + file
+                                + "` converts it.");
+            }
             throw new UnusableKeyException(
-                    "the private key " + file + " cannot be used"
-                            + passphraseFile
-                                    .map(at -> " with the passphrase in " + at)
-                                    .orElse(""),
-                    passphraseFile.isPresent()
-                            ? "Check the passphrase. The key must be in OpenSSH's format; `ssh-keygen -p -f " + file
-                                    + "` converts it."
-                            : "It must be a private key in OpenSSH's format. If it has a passphrase, name a file with"
-                                    + " it in `passphrase-file`.");
+                    why,
+                    "It must be a private key in OpenSSH's format. If it has a passphrase, name a file with"
+                            + " it in `passphrase-file`.");
         }
     }
 

@@ -101,12 +101,11 @@ public final class SshTunnel implements SshTunnelPort {
     }
 
     private static ScriptOutcome.NotSent blameHost(Address host, ScriptOutcome.NotSent failure) {
-        return failure.equals(SshDialer.NO_ROUTE)
-                ? failure
-                : new ScriptOutcome.NotSent(
-                        failure.obstacle(),
-                        "I cannot tunnel through " + host + ": " + failure.why(),
-                        failure.instead());
+        if (failure.equals(SshDialer.NO_ROUTE)) {
+            return failure;
+        }
+        var why = "I cannot tunnel through " + host + ": " + failure.why();
+        return new ScriptOutcome.NotSent(failure.obstacle(), why, failure.instead());
     }
 
     @Override

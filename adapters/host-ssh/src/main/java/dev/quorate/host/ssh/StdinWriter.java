@@ -24,17 +24,17 @@ final class StdinWriter extends OutputStream {
 
     private final Session.Command running;
     private final OutputStream stdin;
-    private final Runnable hangUp;
+    private final Runnable disconnect;
     private final Deadline deadline;
     private final int piece;
     private final long room;
     private boolean broken;
 
     /// `disconnect` closes the connection. The operating system would give up on it only after 15 minutes.
-    StdinWriter(Session.Command running, Runnable hangUp, Deadline deadline) {
+    StdinWriter(Session.Command running, Runnable disconnect, Deadline deadline) {
         this.running = running;
         this.stdin = running.getOutputStream();
-        this.hangUp = hangUp;
+        this.disconnect = disconnect;
         this.deadline = deadline;
         this.piece = running.getRemoteMaxPacketSize();
         // Space for sshj's buffer and one of our pieces, or less if the whole window is barely larger.
@@ -99,7 +99,7 @@ final class StdinWriter extends OutputStream {
         try {
             broken = !task.get(LONGEST_WRITE.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            hangUp.run();
+            disconnect.run();
             throw new IOException("the network takes nothing", e);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());

@@ -9,10 +9,10 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 
 /// A file on the host, read through a script that answers `OFFSET LENGTH` with a line of base64.
-record RemoteFile(long size, ScriptRequests questions, ScriptLineReader answers) implements ByteSource {
+record RemoteFile(long size, ScriptRequests requests, ScriptLineReader answers) implements ByteSource {
     @Override
     public ByteBuffer read(long offset, int length) throws IOException {
-        questions.send(offset + " " + length);
+        requests.send(offset + " " + length);
         var answer = answers.readLine();
         if (answer == null) {
             throw new EOFException("the host says no more");

@@ -9,12 +9,12 @@ record WalFile(long number, long bytes) {
     /// Parses `NAME BYTES`. Returns empty for a name that etcd would not give.
     static Optional<WalFile> parse(String text) {
         var space = text.indexOf(' ');
+        if (space < DIGITS) {
+            return Optional.empty();
+        }
         try {
-            return space < DIGITS
-                    ? Optional.empty()
-                    : Optional.of(new WalFile(
-                            Long.parseUnsignedLong(text.substring(0, DIGITS), 16),
-                            Long.parseLong(text.substring(space + 1))));
+            var number = Long.parseUnsignedLong(text.substring(0, DIGITS), 16);
+            return Optional.of(new WalFile(number, Long.parseLong(text.substring(space + 1))));
         } catch (NumberFormatException e) {
             return Optional.empty();
         }

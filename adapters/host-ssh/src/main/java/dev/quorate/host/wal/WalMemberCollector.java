@@ -31,9 +31,8 @@ final class WalMemberCollector {
         if (snapshot.matches()) {
             snapshotIndex = Long.parseLong(snapshot.group(1));
         } else if (member.matches()) {
-            MemberId.parse(member.group(1))
-                    .ifPresent(id -> inSnapshot.add(
-                            EtcdDatabase.parseMember(id, member.group(2).replace("\\\"", "\""))));
+            var json = member.group(2).replace("\\\"", "\"");
+            MemberId.parse(member.group(1)).ifPresent(id -> inSnapshot.add(EtcdDatabase.parseMember(id, json)));
         }
     }
 
@@ -42,15 +41,15 @@ final class WalMemberCollector {
         if (record.type() == WalEnd.METADATA) {
             own = new MemberId(record.data().number(1));
         } else if (record.type() == WalEnd.ENTRY) {
-            var index = record.data().number(3);
+            var entry = record.data();
+            var index = entry.number(3);
             firstIndex = Math.min(firstIndex, index);
             // An entry replaces all from its index on.
             while (!changes.isEmpty() && changes.getLast().index() >= index) {
                 changes.removeLast();
             }
-            if (record.data().number(1) == WalEnd.CONF_CHANGE) {
-                changes.add(
-                        parseConfChange(index, ProtobufFields.of(record.data().bytes(4))));
+            if (entry.number(1) == WalEnd.CONF_CHANGE) {
+                changes.add(parseConfChange(index, ProtobufFields.of(entry.bytes(4))));
             }
         }
     }

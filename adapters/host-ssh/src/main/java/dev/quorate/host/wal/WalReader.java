@@ -98,16 +98,13 @@ public record WalReader(
         if (!ScriptArguments.isPath(directory)) {
             return notRead("The data directory is not one that we may name; nothing was sent to " + host + ".");
         }
-        return switch (readLastFiles(1, use, host)) {
-            case Finished finished -> finished;
-            case NoEntry _ ->
-                switch (readLastFiles(2, use, host)) {
-                    case Finished finished -> finished;
-                    case NoEntry _ ->
-                        notRead(host + ": the log in " + directory
-                                + " has no entry in its last two files. Look for files that were moved away.");
-                };
-        };
+        for (var count = 1; count <= 2; count++) {
+            if (readLastFiles(count, use, host) instanceof Finished finished) {
+                return finished;
+            }
+        }
+        return notRead(host + ": the log in " + directory
+                + " has no entry in its last two files. Look for files that were moved away.");
     }
 
     private Attempt readLastFiles(int count, WalUse use, Address host) {

@@ -125,11 +125,10 @@ final class WalRecordReader {
                         .put(record.bytes(3).duplicate())
                         .put(rest.toByteArray())
                         .flip();
-        return matchesChecksum(record, sum)
-                ? new Intact(record.number(1), ProtobufFields.of(data), record.bytes(3))
-                : last && torn
-                        ? new Torn()
-                        : new Damaged("the record at byte " + start + " does not match its checksum");
+        if (matchesChecksum(record, sum)) {
+            return new Intact(record.number(1), ProtobufFields.of(data), record.bytes(3));
+        }
+        return last && torn ? new Torn() : new Damaged("the record at byte " + start + " does not match its checksum");
     }
 
     /// A piece ends with its record or with a sector.

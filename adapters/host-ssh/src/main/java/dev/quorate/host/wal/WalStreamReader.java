@@ -27,7 +27,7 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
 
     private boolean begun;
     private final List<WalFile> files = new ArrayList<>();
-    private final ScriptRequests questions = new ScriptRequests();
+    private final ScriptRequests requests = new ScriptRequests();
     private Optional<WalEnd.Result> reading = Optional.empty();
     private Optional<DatabaseEnd> database = Optional.empty();
 
@@ -79,7 +79,7 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
 
     /// Returns the script's input.
     ScriptRequests requests() {
-        return questions;
+        return requests;
     }
 
     /// Whether the script ran at all.
@@ -112,7 +112,7 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
         try {
             read(new ScriptLineReader(stream));
         } finally {
-            questions.end();
+            requests.end();
         }
     }
 
@@ -120,8 +120,8 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
         for (var line = lines.readLine(); line != null && !(begun && line.isEmpty()); line = lines.readLine()) {
             if (line.matches("database \\d{1,18}")) {
                 database = readDatabaseEnd(
-                        new RemoteFile(Long.parseLong(line.substring("database ".length())), questions, lines));
-                questions.end();
+                        new RemoteFile(Long.parseLong(line.substring("database ".length())), requests, lines));
+                requests.end();
             }
             parseLine(line);
         }

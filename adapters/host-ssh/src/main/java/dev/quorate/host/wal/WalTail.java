@@ -30,22 +30,16 @@ public record WalTail(WalFile file, WalRecordReader.Position position, WalEnd lo
         ProtobufFields.writeBytes(change, 4, context.getBytes(StandardCharsets.US_ASCII));
         var entry = new ProtobufFields(
                 Map.of(1, 1L, 2, log.term(), 3, log.index() + 1), Map.of(4, ByteBuffer.wrap(change.toByteArray())));
-        return new WalTail(
-                file,
-                position,
-                log,
-                Stream.concat(rewritten.stream(), Stream.of(entry)).toList());
+        var entries = Stream.concat(rewritten.stream(), Stream.of(entry)).toList();
+        return new WalTail(file, position, log, entries);
     }
 
     public ScriptCommand buildCommitCommand(String directory) {
         var records = Base64.getEncoder().encodeToString(encodeRecords());
-        return ScriptCommand.of(
-                        HostScript.COMMIT_LOG,
-                        directory,
-                        HexFormat.of().toHexDigits(file.number()),
-                        Long.toString(position.offset()),
-                        position.found(),
-                        Fingerprint.sha256(records))
+        var number = HexFormat.of().toHexDigits(file.number());
+        var offset = Long.toString(position.offset());
+        var sha256 = Fingerprint.sha256(records);
+        return ScriptCommand.of(HostScript.COMMIT_LOG, directory, number, offset, position.found(), sha256)
                 .withInput(new ScriptCommand.TextInput(records));
     }
 
