@@ -72,9 +72,8 @@ record AnonymousStatusReader(TlsContextCache trust, Optional<SshTunnelPort> tunn
     }
 
     private static Optional<Long> parseGauge(String name, String metrics) {
-        return findFirstGroup(
-                        Pattern.compile("^" + name + " (\\d+(?:\\.\\d+)?(?:e\\+\\d+)?)$", Pattern.MULTILINE), metrics)
-                .map(number -> Math.round(Double.parseDouble(number)));
+        var gauge = Pattern.compile("^" + name + " (\\d+(?:\\.\\d+)?(?:e\\+\\d+)?)$", Pattern.MULTILINE);
+        return findFirstGroup(gauge, metrics).map(number -> Math.round(Double.parseDouble(number)));
     }
 
     private static Optional<String> findFirstGroup(Pattern pattern, String text) {
@@ -83,28 +82,24 @@ record AnonymousStatusReader(TlsContextCache trust, Optional<SshTunnelPort> tunn
 
     private static ResponseHeader readWatchHeader(Channel channel, Deadline deadline) {
         var header = new CompletableFuture<ResponseHeader>();
-        WatchGrpc.newStub(channel)
-                .withDeadline(deadline)
-                .watch(new StreamObserver<>() {
-                    @Override
-                    public void onNext(WatchResponse answer) {
-                        header.complete(answer.getHeader());
-                    }
+        var requests = WatchGrpc.newStub(channel).withDeadline(deadline).watch(new StreamObserver<>() {
+            @Override
+            public void onNext(WatchResponse answer) {
+                header.complete(answer.getHeader());
+            }
 
-                    @Override
-                    public void onError(Throwable thrown) {
-                        header.completeExceptionally(thrown);
-                    }
+            @Override
+            public void onError(Throwable thrown) {
+                header.completeExceptionally(thrown);
+            }
 
-                    @Override
-                    public void onCompleted() {
-                        header.completeExceptionally(io.grpc.Status.UNAVAILABLE.asRuntimeException());
-                    }
-                })
-                .onNext(WatchRequest.newBuilder()
-                        .setCreateRequest(
-                                WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(AuthTokens.PROBE_KEY)))
-                        .build());
+            @Override
+            public void onCompleted() {
+                header.completeExceptionally(io.grpc.Status.UNAVAILABLE.asRuntimeException());
+            }
+        });
+        var watch = WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(AuthTokens.PROBE_KEY));
+        requests.onNext(WatchRequest.newBuilder().setCreateRequest(watch).build());
         return GrpcDeadlines.await(header, deadline);
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.etcd;
 
-import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
@@ -18,7 +17,6 @@ import dev.quorate.etcd.snapshot.PartialSnapshot;
 import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.etcd.snapshot.SnapshotStream;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.grpc.Channel;
 import io.grpc.Deadline;
@@ -65,19 +63,10 @@ final class ContentsReader {
     Optional<Boolean> hasKubernetes(Url endpoint, Duration within) {
         var deadline = GrpcDeadlines.after(within);
         try {
-            return Optional.of(callMember(
-                    endpoint,
-                    deadline,
-                    line -> KUBERNETES_KEYS.stream()
-                            .anyMatch(key -> KVGrpc.newBlockingStub(line)
-                                            .withDeadline(deadline)
-                                            .range(RangeRequest.newBuilder()
-                                                    .setKey(ByteString.copyFromUtf8(key))
-                                                    .setSerializable(true)
-                                                    .setCountOnly(true)
-                                                    .build())
-                                            .getCount()
-                                    > 0)));
+            return Optional.of(callMember(endpoint, deadline, channel -> {
+                var keys = new RangeKeyReader(KVGrpc.newBlockingStub(channel).withDeadline(deadline));
+                return KUBERNETES_KEYS.stream().anyMatch(keys::exists);
+            }));
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException _) {
             return Optional.empty();
         }
@@ -90,12 +79,11 @@ final class ContentsReader {
             return Optional.empty();
         }
         try {
-            return Optional.of(callMember(endpoint, deadline, line -> {
-                var keys = new RangeKeyReader(KVGrpc.newBlockingStub(line).withDeadline(deadline));
-                return KeyHistory.search(
-                        keys.countCurrentKeys(),
-                        metrics.flatMap(sample -> sample.of(Metric.COMPACTED)).orElse(0L),
-                        keys);
+            return Optional.of(callMember(endpoint, deadline, channel -> {
+                var keys = new RangeKeyReader(KVGrpc.newBlockingStub(channel).withDeadline(deadline));
+                var compacted =
+                        metrics.flatMap(sample -> sample.of(Metric.COMPACTED)).orElse(0L);
+                return KeyHistory.search(keys.countCurrentKeys(), compacted, keys);
             }));
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException _) {
             return Optional.empty();
@@ -188,8 +176,8 @@ final class ContentsReader {
         public void accept(SnapshotResponse piece) throws IOException {
             if (file.position() >= nextCheck) {
                 var disk = Files.getFileStore(directory);
-                var space = new Disk.Space(
-                        directory.toString(), disk.getUsableSpace() - piece.getRemainingBytes(), disk.getTotalSpace());
+                var left = disk.getUsableSpace() - piece.getRemainingBytes();
+                var space = new Disk.Space(directory.toString(), left, disk.getTotalSpace());
                 if (space.freeBytes() < space.neededBytes()) {
                     throw new DiskFullException();
                 }

@@ -71,8 +71,7 @@ record EndpointVitalsReader(
 
     /// etcd asks for no login here.
     private Optional<Metrics> readMetrics(Url endpoint, Duration within) throws InterruptedException {
-        try (var http = EtcdHttpConnection.open(
-                endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within)) {
+        try (var http = connect(endpoint, within)) {
             var text = http.getLarge("/metrics").body();
             return Metrics.parse(clock.now(), text);
         } catch (IOException | TlsContextCache.UnusableFilesException _) {
@@ -82,13 +81,16 @@ record EndpointVitalsReader(
 
     /// Asks what Patroni asks first. A gateway that wants a login is there too.
     private Optional<Boolean> hasGateway(Url endpoint, Duration within) throws InterruptedException {
-        try (var http = EtcdHttpConnection.open(
-                endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within)) {
-            return Optional.of(
-                    http.send("POST", "/v3/cluster/member/list", "{}").status() != 404);
+        try (var http = connect(endpoint, within)) {
+            var answer = http.send("POST", "/v3/cluster/member/list", "{}");
+            return Optional.of(answer.status() != 404);
         } catch (IOException | TlsContextCache.UnusableFilesException _) {
             return Optional.empty();
         }
+    }
+
+    private EtcdHttpConnection connect(Url endpoint, Duration within) {
+        return EtcdHttpConnection.open(endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within);
     }
 
     private <T> Future<Optional<T>> startIfWanted(boolean wanted, Callable<Optional<T>> part) {

@@ -34,9 +34,9 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final DeadlineExecutor executor;
     private final GrpcDialer dialer;
     private final GrpcMemberObserver observer;
-    private final KvHashReader hashCall;
+    private final KvHashReader hashReader;
     private final RootRoleCheck rootCheck;
-    private final EndpointVitalsReader vitalsCall;
+    private final EndpointVitalsReader vitalsReader;
     private final MutatingCalls calls;
     private final SnapshotDirectory snapshotDirectory;
     private final AuthTokens authTokens;
@@ -49,37 +49,28 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         snapshotDirectory = new SnapshotDirectory(access.snapshotDirectory());
         snapshotLogins = new SnapshotLoginCheck(access);
         authTokens = new AuthTokens(access.login(), dialer, executor.threads());
-        observer = new GrpcMemberObserver(
-                dialer, authTokens, new AnonymousStatusReader(contextCache, access.tunnel(), executor.threads()));
-        hashCall = new KvHashReader(authTokens);
+        var anonymous = new AnonymousStatusReader(contextCache, access.tunnel(), executor.threads());
+        observer = new GrpcMemberObserver(dialer, authTokens, anonymous);
+        hashReader = new KvHashReader(authTokens);
 
         rootCheck = new RootRoleCheck(authTokens);
-        vitalsCall = new EndpointVitalsReader(
-                access,
-                contextCache,
-                rootCheck,
-                new ContentsReader(dialer, authTokens, access.snapshotDirectory()),
-                executor,
-                clock);
+        var contents = new ContentsReader(dialer, authTokens, access.snapshotDirectory());
+        vitalsReader = new EndpointVitalsReader(access, contextCache, rootCheck, contents, executor, clock);
         calls = new MutatingCalls(dialer, authTokens, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
 
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
-        return executor.observe(
-                endpoint,
-                deadline,
-                () -> observer.observe(endpoint, deadline),
-                e -> NoAnswerCause.of(e, endpoint, deadline));
+        return observeWith(endpoint, deadline, () -> observer.observe(endpoint, deadline));
     }
 
     @Override
     public EndpointView poll(Url endpoint, Duration deadline) {
-        return executor.observe(
-                endpoint,
-                deadline,
-                () -> observer.poll(endpoint, deadline),
-                e -> NoAnswerCause.of(e, endpoint, deadline));
+        return observeWith(endpoint, deadline, () -> observer.poll(endpoint, deadline));
+    }
+
+    private EndpointView observeWith(Url endpoint, Duration deadline, DeadlineExecutor.StatusReader reader) {
+        return executor.observe(endpoint, deadline, reader, e -> NoAnswerCause.of(e, endpoint, deadline));
     }
 
     @Override
@@ -89,7 +80,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return executor.runWithin(deadline, () -> hashCall.readHash(endpoint, revision, deadline))
+        return executor.runWithin(deadline, () -> hashReader.readHash(endpoint, revision, deadline))
                 .orElseGet(() ->
                         new DataHash.Failed(NoAnswerCause.timeout(deadline).clause()));
     }
@@ -116,7 +107,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return vitalsCall.readVitals(endpoint, parts, deadline);
+        return vitalsReader.readVitals(endpoint, parts, deadline);
     }
 
     @Override

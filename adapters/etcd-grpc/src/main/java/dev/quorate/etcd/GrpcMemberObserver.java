@@ -246,24 +246,19 @@ final class GrpcMemberObserver {
     /// Returns the member list that this member has applied locally, which may be stale.
     private static List<Member> readLocalMembers(Channel line, Deadline deadline) {
         try {
-            return GrpcMessages.toMembers(ClusterGrpc.newBlockingStub(line)
-                            .withDeadline(deadline)
-                            .memberList(MemberListRequest.getDefaultInstance()))
-                    .orElse(List.of());
+            var cluster = ClusterGrpc.newBlockingStub(line).withDeadline(deadline);
+            var answer = cluster.memberList(MemberListRequest.getDefaultInstance());
+            return GrpcMessages.toMembers(answer).orElse(List.of());
         } catch (StatusRuntimeException _) {
             return List.of();
         }
     }
 
     private static long readRevision(Channel line, Deadline deadline) {
-        return KVGrpc.newBlockingStub(line)
-                .withDeadline(deadline)
-                .range(RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(AuthTokens.PROBE_KEY))
-                        .setKeysOnly(true)
-                        .build())
-                .getHeader()
-                .getRevision();
+        var key = ByteString.copyFromUtf8(AuthTokens.PROBE_KEY);
+        var request = RangeRequest.newBuilder().setKey(key).setKeysOnly(true).build();
+        var answer = KVGrpc.newBlockingStub(line).withDeadline(deadline).range(request);
+        return answer.getHeader().getRevision();
     }
 
     /// Explains a failed read. Rethrows a denial or a broken connection, because neither is a reading.

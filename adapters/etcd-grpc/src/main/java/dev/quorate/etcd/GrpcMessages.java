@@ -28,10 +28,8 @@ final class GrpcMessages {
     /// member has applied, so a linearizable read is made first.
     static MemberListRequest memberListRequest() {
         var yes = UnknownFieldSet.Field.newBuilder().addVarint(1).build();
-        return MemberListRequest.newBuilder()
-                .setUnknownFields(
-                        UnknownFieldSet.newBuilder().addField(LINEARIZABLE, yes).build())
-                .build();
+        var fields = UnknownFieldSet.newBuilder().addField(LINEARIZABLE, yes).build();
+        return MemberListRequest.newBuilder().setUnknownFields(fields).build();
     }
 
     static AlarmRequest listAlarmsRequest() {
@@ -79,12 +77,9 @@ final class GrpcMessages {
     }
 
     private static Member toMember(io.etcd.jetcd.api.Member member) {
-        return new Member(
-                new MemberId(member.getID()),
-                member.getName(),
-                parseUrls(member.getPeerURLsList()),
-                parseUrls(member.getClientURLsList()),
-                member.getIsLearner());
+        var peerUrls = parseUrls(member.getPeerURLsList());
+        var clientUrls = parseUrls(member.getClientURLsList());
+        return new Member(new MemberId(member.getID()), member.getName(), peerUrls, clientUrls, member.getIsLearner());
     }
 
     private static boolean hasPeerUrl(Member member) {

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 
 /// One cluster's etcd, over the v2 API, whatever version its members say they run. Every observation and call has a
 /// connection of its own.
@@ -66,14 +67,15 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     /// Hashes the member's current data, because the v2 API cannot read past revisions.
     @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return executor.runWithin(deadline, () -> {
-                    try (var http = connect(endpoint, deadline)) {
-                        return V2KeyHasher.hash(http, revision);
-                    } catch (IOException | TlsContextCache.UnusableFilesException e) {
-                        return new DataHash.Failed(
-                                NoAnswerCause.ofHttpFailure(e, deadline).clause());
-                    }
-                })
+        Callable<DataHash> hashing = () -> {
+            try (var http = connect(endpoint, deadline)) {
+                return V2KeyHasher.hash(http, revision);
+            } catch (IOException | TlsContextCache.UnusableFilesException e) {
+                return new DataHash.Failed(
+                        NoAnswerCause.ofHttpFailure(e, deadline).clause());
+            }
+        };
+        return executor.runWithin(deadline, hashing)
                 .orElseGet(() ->
                         new DataHash.Failed(NoAnswerCause.timeout(deadline).clause()));
     }

@@ -49,11 +49,11 @@ record KeyHistoryCheck(AuthTokens logins) {
     private static Shared findChange(StoredChange change, KVGrpc.KVBlockingStub keys) {
         try {
             var found = readKeyAt(change.revision(), change, keys);
-            return change.deletion()
-                    ? toShared(found.isEmpty()
-                            && readKeyAt(change.revision() - 1, change, keys).isPresent())
-                    : toShared(found.filter(key -> key.getModRevision() == change.revision())
-                            .isPresent());
+            if (change.deletion()) {
+                return toShared(found.isEmpty()
+                        && readKeyAt(change.revision() - 1, change, keys).isPresent());
+            }
+            return toShared(found.isPresent() && found.get().getModRevision() == change.revision());
         } catch (StatusRuntimeException e) {
             var failure = CallFailure.of(e);
             if (failure.mentions("is a future revision")) {
@@ -95,23 +95,15 @@ record KeyHistoryCheck(AuthTokens logins) {
     }
 
     private static boolean isSmall(Channel line, Deadline deadline) {
-        return MaintenanceGrpc.newBlockingStub(line)
-                        .withDeadline(deadline)
-                        .status(StatusRequest.getDefaultInstance())
-                        .getDbSizeInUse()
-                <= MOST_SEARCHED;
+        var etcd = MaintenanceGrpc.newBlockingStub(line).withDeadline(deadline);
+        return etcd.status(StatusRequest.getDefaultInstance()).getDbSizeInUse() <= MOST_SEARCHED;
     }
 
     private static Optional<KeyValue> readKeyAt(long revision, StoredChange change, KVGrpc.KVBlockingStub keys) {
-        return keys
-                .range(RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFrom(HexFormat.of().parseHex(change.key())))
-                        .setRevision(revision)
-                        .setKeysOnly(true)
-                        .build())
-                .getKvsList()
-                .stream()
-                .findFirst();
+        var key = ByteString.copyFrom(HexFormat.of().parseHex(change.key()));
+        var request =
+                RangeRequest.newBuilder().setKey(key).setRevision(revision).setKeysOnly(true);
+        return keys.range(request.build()).getKvsList().stream().findFirst();
     }
 
     private static Shared toShared(boolean is) {

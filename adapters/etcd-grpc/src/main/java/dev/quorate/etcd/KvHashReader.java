@@ -35,11 +35,7 @@ final class KvHashReader {
 
     DataHash readHash(Url endpoint, long revision, Duration within) {
         try {
-            var answer = authTokens.callMember(
-                    endpoint,
-                    within,
-                    (channel, deadline) -> requestHash(
-                            MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline), endpoint, revision));
+            var answer = authTokens.callMaintenance(endpoint, within, etcd -> requestHash(etcd, endpoint, revision));
             return new DataHash.Hashed(revision, answer.getCompactRevision(), answer.getHash() & UNSIGNED);
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException e) {
             return explainFailure(e, endpoint, within);

@@ -41,13 +41,10 @@ record MaintenanceCalls(GrpcDialer dialer, ClientInterceptor login, Url via, Dur
 
     /// etcd refuses a revision that is compacted already, but first waits until the member has finished with it.
     private void compact(Channel line, long revision) {
+        var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
         try {
-            KVGrpc.newBlockingStub(line)
-                    .withDeadline(GrpcDeadlines.after(within))
-                    .compact(CompactionRequest.newBuilder()
-                            .setRevision(revision)
-                            .setPhysical(true)
-                            .build());
+            var keys = KVGrpc.newBlockingStub(line).withDeadline(GrpcDeadlines.after(within));
+            keys.compact(request.build());
         } catch (StatusRuntimeException e) {
             if (!CallFailure.of(e).mentions("has been compacted")) {
                 throw e;

@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.SnapshotReader;
+import dev.quorate.core.port.SnapshotReader.TransferListener;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.GrpcDialer;
@@ -14,7 +14,6 @@ import dev.quorate.etcd.connection.TlsContextCache;
 import dev.quorate.etcd.snapshot.SnapshotSaver;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmType;
-import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.time.Duration;
@@ -30,7 +29,7 @@ record MutatingCalls(GrpcDialer dialer, AuthTokens logins, SnapshotSaver saver) 
     private static final long LEASE_SECONDS = 60;
 
     /// `transfer` is notified of how much of a snapshot has arrived.
-    CallOutcome execute(EtcdCall call, Url via, Duration within, SnapshotReader.TransferListener transfer) {
+    CallOutcome execute(EtcdCall call, Url via, Duration within, TransferListener transfer) {
         try (var session = JetcdSession.open(dialer, logins, via, within)) {
             return dispatch(call, session, via, within, transfer);
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException e) {
@@ -39,7 +38,7 @@ record MutatingCalls(GrpcDialer dialer, AuthTokens logins, SnapshotSaver saver) 
     }
 
     private CallOutcome dispatch(
-            EtcdCall call, JetcdSession session, Url via, Duration within, SnapshotReader.TransferListener transfer) {
+            EtcdCall call, JetcdSession session, Url via, Duration within, TransferListener transfer) {
         try {
             return switch (call) {
                 case EtcdCall.MoveLeader(var to) -> {
@@ -86,8 +85,7 @@ record MutatingCalls(GrpcDialer dialer, AuthTokens logins, SnapshotSaver saver) 
 
     /// Uses a bare channel, because jetcd does not know the CORRUPT alarm.
     private CallOutcome disarmAlarms(Predicate<AlarmMember> which, String kind, Url via, Duration within) {
-        return logins.callMember(via, within, (channel, deadline) -> {
-            var etcd = MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline);
+        return logins.callMaintenance(via, within, etcd -> {
             var raised = etcd.alarm(GrpcMessages.listAlarmsRequest()).getAlarmsList().stream()
                     .filter(which)
                     .toList();

@@ -30,11 +30,9 @@ record RangeKeyReader(KVGrpc.KVBlockingStub keys) implements KeyReader {
 
     @Override
     public OptionalLong countKeys(long revision) {
-        return readUnlessCompacted(() -> keys.range(
-                        rangeRequest(OPEN, OPEN, revision).setCountOnly(true).build()))
-                .stream()
-                .mapToLong(RangeResponse::getCount)
-                .findFirst();
+        var request = rangeRequest(OPEN, OPEN, revision).setCountOnly(true).build();
+        var answer = readUnlessCompacted(() -> keys.range(request));
+        return answer.stream().mapToLong(RangeResponse::getCount).findFirst();
     }
 
     @Override
@@ -55,14 +53,10 @@ record RangeKeyReader(KVGrpc.KVBlockingStub keys) implements KeyReader {
         var end = decodeKey(first.getKvsList().getLast().getKey()) + OPEN;
         var gone = new HashMap<String, Long>();
         // etcd 3.7 leaves out the leases unless it has to sort by value.
-        keys.range(rangeRequest(from, end, before)
-                        .setSortTarget(RangeRequest.SortTarget.VALUE)
-                        .build())
-                .getKvsList()
-                .forEach(key -> gone.put(decodeKey(key.getKey()), key.getLease()));
-        keys.range(rangeRequest(from, end, after).setLimit(2L * PAGE).build())
-                .getKvsList()
-                .forEach(key -> gone.remove(decodeKey(key.getKey())));
+        var earlier = rangeRequest(from, end, before).setSortTarget(RangeRequest.SortTarget.VALUE);
+        keys.range(earlier.build()).getKvsList().forEach(key -> gone.put(decodeKey(key.getKey()), key.getLease()));
+        var later = rangeRequest(from, end, after).setLimit(2L * PAGE);
+        keys.range(later.build()).getKvsList().forEach(key -> gone.remove(decodeKey(key.getKey())));
         return new Page(gone, Optional.of(end).filter(_ -> first.getMore()));
     }
 

@@ -10,14 +10,15 @@ import java.util.Optional;
 record ReportedVersion(Version server, Optional<Version> cluster) {
     /// Parses the answer; empty if it is not from an etcd. 2.0 answers in plain text or with other field names.
     static Optional<ReportedVersion> parse(EtcdHttpResponse answer) {
+        if (!answer.isSuccess()) {
+            return Optional.empty();
+        }
         var json = answer.json();
-        return Optional.of(answer)
-                .filter(EtcdHttpResponse::isSuccess)
-                .flatMap(_ -> Version.parse(json.path("etcdserver").asText())
-                        .or(() -> Version.parse(json.path("releaseVersion").asText()))
-                        .or(() -> Version.parse(answer.body().strip().replace("etcd ", ""))))
-                .map(server -> new ReportedVersion(
-                        server, Version.parse(json.path("etcdcluster").asText())));
+        var cluster = Version.parse(json.path("etcdcluster").asText());
+        return Version.parse(json.path("etcdserver").asText())
+                .or(() -> Version.parse(json.path("releaseVersion").asText()))
+                .or(() -> Version.parse(answer.body().strip().replace("etcd ", "")))
+                .map(server -> new ReportedVersion(server, cluster));
     }
 
     boolean speaksV2Only() {

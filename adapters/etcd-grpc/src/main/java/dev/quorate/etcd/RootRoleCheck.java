@@ -8,7 +8,6 @@ import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
 import io.etcd.jetcd.api.HashKVRequest;
-import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,12 +34,7 @@ record RootRoleCheck(AuthTokens logins) {
     private Optional<CallFailure> findFailure(Url endpoint, Duration within) {
         try {
             var request = HashKVRequest.newBuilder().setRevision(Long.MAX_VALUE).build();
-            logins.callMember(
-                    endpoint,
-                    within,
-                    (channel, deadline) -> MaintenanceGrpc.newBlockingStub(channel)
-                            .withDeadline(deadline)
-                            .hashKV(request));
+            logins.callMaintenance(endpoint, within, etcd -> etcd.hashKV(request));
             return Optional.empty();
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException e) {
             return Optional.of(CallFailure.of(e));

@@ -16,13 +16,13 @@ import dev.quorate.etcd.connection.EtcdHttpResponse;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Observes one member over the v2 API: its identity, the leader, a quorum read, and then its member list. A quorum
 /// read goes through the member's log, so the list is at least as new. `/health` reports less and takes a quarter of
 /// a second (etcd 2, etcdserver/etcdhttp/client.go).
-record V2MemberObserver(EtcdHttpConnection line, Clock clock, Duration within) {
+record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
     private static final String PROBE = "/v2/keys/" + AuthTokens.PROBE_KEY + "?quorum=true";
     /// Time reserved for fetching the member's own list if the quorum read times out.
     private static final Duration LOCAL_LIST_TIME = Duration.ofMillis(300);
@@ -34,13 +34,13 @@ record V2MemberObserver(EtcdHttpConnection line, Clock clock, Duration within) {
 
     GrpcMemberObserver.Observation observe() throws IOException, InterruptedException {
         var said =
-                ReportedVersion.parse(line.get("/version")).orElseThrow(() -> notAMember("tells no version of etcd"));
-        if (line.get("/v2/config/local/proxy").isSuccess()) {
+                ReportedVersion.parse(http.get("/version")).orElseThrow(() -> notAMember("tells no version of etcd"));
+        if (http.get("/v2/config/local/proxy").isSuccess()) {
             throw new NoStatusException(Silence.OTHER, "a proxy answers there, not a member");
         }
         var id = MemberId.parse(readStatistics().json().path("id").asText())
                 .orElseThrow(() -> notAMember("does not say which member it is"));
-        var store = requireAccess(line.send("HEAD", "/v2/keys/", ""));
+        var store = requireAccess(http.send("HEAD", "/v2/keys/", ""));
         var index = store.numberHeader("X-Raft-Index").orElseThrow(() -> notAMember("answers without an index"));
         var status = new Status(
                 store.clusterId(),
@@ -61,28 +61,26 @@ record V2MemberObserver(EtcdHttpConnection line, Clock clock, Duration within) {
     /// divides by a zero interval, cannot write that rate as JSON, and returns nothing (etcd,
     /// etcdserver/stats/queue.go).
     private EtcdHttpResponse readStatistics() throws IOException, InterruptedException {
-        var answer = line.get(STATISTICS);
+        var answer = http.get(STATISTICS);
         for (var poll = 0;
                 poll < MAX_POLLS && answer.isSuccess() && answer.body().isEmpty();
                 poll++) {
             clock.pause(POLL_INTERVAL);
-            answer = line.get(STATISTICS);
+            answer = http.get(STATISTICS);
         }
         return answer;
     }
 
     /// Returns the leader that raft currently knows. The leader in the statistics can be stale.
     private MemberId readLeader() throws IOException, InterruptedException {
-        var answer = line.get("/v2/members/leader");
-        return Optional.of(answer)
-                .filter(EtcdHttpResponse::isSuccess)
-                .flatMap(found -> MemberId.parse(found.json().path("id").asText()))
-                .orElse(MemberId.NOBODY);
+        var answer = http.get("/v2/members/leader");
+        var id = answer.json().path("id").asText();
+        return answer.isSuccess() ? MemberId.parse(id).orElse(MemberId.NOBODY) : MemberId.NOBODY;
     }
 
     private Reading readFromQuorum() throws IOException, InterruptedException {
         try {
-            return readCurrentMembers(line.get(PROBE, LOCAL_LIST_TIME));
+            return readCurrentMembers(http.get(PROBE, LOCAL_LIST_TIME));
         } catch (HttpTimeoutException _) {
             return new NotCurrent(
                     "it cannot read from a quorum within " + within.toMillis() + " ms", readLocalMembers());
@@ -96,7 +94,7 @@ record V2MemberObserver(EtcdHttpConnection line, Clock clock, Duration within) {
             return new NotCurrent(
                     "it cannot read from a quorum now (status " + probe.status() + ")", readLocalMembers());
         }
-        var members = parseMembers(requireAccess(line.get("/v2/members")));
+        var members = parseMembers(requireAccess(http.get("/v2/members")));
         return members.stream().anyMatch(member -> member.peerUrls().isEmpty()) || members.isEmpty()
                 ? new NotCurrent("it lists a member whose peer URL I cannot read")
                 : new Current(revision.getAsLong(), members, List.of());
@@ -105,25 +103,22 @@ record V2MemberObserver(EtcdHttpConnection line, Clock clock, Duration within) {
     /// Returns the member list that this member has applied locally, which may be stale.
     private List<Member> readLocalMembers() throws InterruptedException {
         try {
-            return parseMembers(line.get("/v2/members"));
+            return parseMembers(http.get("/v2/members"));
         } catch (IOException _) {
             return List.of();
         }
     }
 
     private static List<Member> parseMembers(EtcdHttpResponse answer) {
-        return answer.json()
-                .path("members")
-                .valueStream()
-                .flatMap(node -> MemberId.parse(node.path("id").asText())
-                        .map(id -> new Member(
-                                id,
-                                node.path("name").asText(),
-                                parseUrls(node.path("peerURLs")),
-                                parseUrls(node.path("clientURLs")),
-                                false))
-                        .stream())
-                .toList();
+        var members = new ArrayList<Member>();
+        for (var node : answer.json().path("members")) {
+            var name = node.path("name").asText();
+            var peerUrls = parseUrls(node.path("peerURLs"));
+            var clientUrls = parseUrls(node.path("clientURLs"));
+            MemberId.parse(node.path("id").asText())
+                    .ifPresent(id -> members.add(new Member(id, name, peerUrls, clientUrls, false)));
+        }
+        return List.copyOf(members);
     }
 
     private static List<Url> parseUrls(JsonNode texts) {

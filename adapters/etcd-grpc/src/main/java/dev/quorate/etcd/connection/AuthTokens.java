@@ -6,6 +6,8 @@ import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthRoleListRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
@@ -24,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /// Gets and keeps the tokens of our login, one per endpoint. A login needs a quorum, writes to the Raft log and costs
 /// etcd a tenth of a second, so a token is used for as long as its member takes it.
@@ -105,6 +108,14 @@ public final class AuthTokens {
         }
     }
 
+    /// Does the same with a stub of etcd's maintenance API.
+    public <T> T callMaintenance(Url endpoint, Duration within, Function<MaintenanceBlockingStub, T> calls) {
+        return callMember(endpoint, within, (channel, deadline) -> {
+            var etcd = MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline);
+            return calls.apply(etcd);
+        });
+    }
+
     private Token obtainToken(ManagedChannel channel, Url endpoint, Deadline deadline, Duration spare) {
         if (login.isEmpty()) {
             return Token.NONE;
@@ -134,15 +145,14 @@ public final class AuthTokens {
 
     /// Reads from the member's own copy, which a learner does too. Every release checks the token for that.
     private static boolean isAccepted(Token token, Channel channel, Deadline deadline) {
+        var key = ByteString.copyFromUtf8(PROBE_KEY);
+        var request =
+                RangeRequest.newBuilder().setKey(key).setSerializable(true).setKeysOnly(true);
         try {
             KVGrpc.newBlockingStub(channel)
                     .withInterceptors(token.toInterceptor())
                     .withDeadline(deadline.minimum(GrpcDeadlines.after(CHECK)))
-                    .range(RangeRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8(PROBE_KEY))
-                            .setSerializable(true)
-                            .setKeysOnly(true)
-                            .build());
+                    .range(request.build());
             return true;
         } catch (StatusRuntimeException e) {
             var failure = CallFailure.of(e);
@@ -224,15 +234,13 @@ public final class AuthTokens {
     private static Token requestToken(EtcdAccess.Login user, Channel channel, Deadline deadline) {
         var headers = new Metadata();
         headers.put(HAS_LEADER, "true");
+        var auth = AuthGrpc.newBlockingStub(channel)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .withDeadline(deadline);
         try {
-            return new Token(Optional.of(AuthGrpc.newBlockingStub(channel)
-                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                    .withDeadline(deadline)
-                    .authenticate(AuthenticateRequest.newBuilder()
-                            .setName(user.user())
-                            .setPassword(user.password().get())
-                            .build())
-                    .getToken()));
+            var password = user.password().get();
+            var request = AuthenticateRequest.newBuilder().setName(user.user()).setPassword(password);
+            return new Token(Optional.of(auth.authenticate(request.build()).getToken()));
         } catch (StatusRuntimeException e) {
             var failure = CallFailure.of(e);
             if (failure.code() == Status.Code.FAILED_PRECONDITION

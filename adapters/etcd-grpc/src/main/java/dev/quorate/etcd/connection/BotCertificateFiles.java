@@ -58,11 +58,11 @@ public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> 
     private static Optional<PrivateKey> readPrivateKey(EtcdAccess.ClientCertificate client, PublicKey like) {
         try (var in = PrivateKeyFile.readAsPkcs8(client)) {
             var block = KEY.matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
-            return block.find()
-                    ? Optional.of(KeyFactory.getInstance(like.getAlgorithm())
-                            .generatePrivate(new PKCS8EncodedKeySpec(
-                                    Base64.getMimeDecoder().decode(block.group(1)))))
-                    : Optional.empty();
+            if (!block.find()) {
+                return Optional.empty();
+            }
+            var encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1)));
+            return Optional.of(KeyFactory.getInstance(like.getAlgorithm()).generatePrivate(encoded));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException _) {
             return Optional.empty();
         }

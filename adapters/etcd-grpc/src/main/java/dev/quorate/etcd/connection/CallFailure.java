@@ -24,16 +24,13 @@ public record CallFailure(Status.Code code, String text, List<Throwable> causes)
     public static CallFailure of(Throwable thrown) {
         var causes = listCauses(thrown);
         var status = Status.fromThrowable(thrown);
-        return causes.stream()
-                .filter(EtcdException.class::isInstance)
-                .map(EtcdException.class::cast)
-                .findFirst()
-                .map(etcd -> new CallFailure(
-                        Status.Code.valueOf(etcd.getErrorCode().name()),
-                        Objects.toString(etcd.getMessage(), ""),
-                        causes))
-                .orElseGet(
-                        () -> new CallFailure(status.getCode(), Objects.toString(status.getDescription(), ""), causes));
+        for (var cause : causes) {
+            if (cause instanceof EtcdException etcd) {
+                var code = Status.Code.valueOf(etcd.getErrorCode().name());
+                return new CallFailure(code, Objects.toString(etcd.getMessage(), ""), causes);
+            }
+        }
+        return new CallFailure(status.getCode(), Objects.toString(status.getDescription(), ""), causes);
     }
 
     public boolean mentions(String words) {
@@ -47,25 +44,8 @@ public record CallFailure(Status.Code code, String text, List<Throwable> causes)
 
     /// A member refuses calls until it knows its cluster's version, which takes a second or two.
     public boolean isNotCapable() {
-        return switch (code) {
-            // 3.6 uses FAILED_PRECONDITION for this; 3.4 and 3.5 use UNAVAILABLE.
-            case FAILED_PRECONDITION, UNAVAILABLE -> mentions("not capable");
-            case OK,
-                    CANCELLED,
-                    UNKNOWN,
-                    INVALID_ARGUMENT,
-                    DEADLINE_EXCEEDED,
-                    NOT_FOUND,
-                    ALREADY_EXISTS,
-                    PERMISSION_DENIED,
-                    RESOURCE_EXHAUSTED,
-                    ABORTED,
-                    OUT_OF_RANGE,
-                    UNIMPLEMENTED,
-                    INTERNAL,
-                    DATA_LOSS,
-                    UNAUTHENTICATED -> false;
-        };
+        // 3.6 uses FAILED_PRECONDITION for this; 3.4 and 3.5 use UNAVAILABLE.
+        return (code == Status.Code.FAILED_PRECONDITION || code == Status.Code.UNAVAILABLE) && mentions("not capable");
     }
 
     public boolean isFromLearner() {
@@ -120,10 +100,8 @@ public record CallFailure(Status.Code code, String text, List<Throwable> causes)
 
     private static List<Throwable> listCauses(Throwable thrown) {
         var causes = new ArrayList<Throwable>();
-        for (var each = Optional.of(thrown);
-                each.isPresent() && causes.size() < DEEPEST;
-                each = Optional.ofNullable(each.get().getCause())) {
-            causes.add(each.get());
+        for (var cause = thrown; cause != null && causes.size() < DEEPEST; cause = cause.getCause()) {
+            causes.add(cause);
         }
         return causes;
     }

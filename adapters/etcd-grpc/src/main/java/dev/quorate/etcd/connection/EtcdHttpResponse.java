@@ -42,9 +42,7 @@ public record EtcdHttpResponse(int status, HttpHeaders headers, String body) {
 
     /// The id of the cluster that answers; every answer about keys and members carries it.
     public ClusterId clusterId() {
-        return new ClusterId(headers.firstValue("X-Etcd-Cluster-Id").flatMap(MemberId::parse).stream()
-                .mapToLong(MemberId::value)
-                .findFirst()
-                .orElse(0));
+        var id = headers.firstValue("X-Etcd-Cluster-Id").flatMap(MemberId::parse);
+        return new ClusterId(id.map(MemberId::value).orElse(0L));
     }
 }

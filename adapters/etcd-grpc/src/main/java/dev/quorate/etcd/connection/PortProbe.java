@@ -38,11 +38,8 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
     /// Tries TLS whatever the URL says, and then plain HTTP.
     public Contact tryHandshake(BotCertificateFiles own) {
         var contact = runConnected(socket -> tryTls(socket, own));
-        return contact instanceof Contact.Open
-                        && !deadline.isExpired()
-                        && runConnected(this::tryPlainHttp) instanceof Contact.Plain plain
-                ? plain
-                : contact;
+        var mayBePlain = contact instanceof Contact.Open && !deadline.isExpired();
+        return mayBePlain && runConnected(this::tryPlainHttp) instanceof Contact.Plain plain ? plain : contact;
     }
 
     private Contact runConnected(Exchange exchange) {

@@ -29,11 +29,9 @@ final class PrivateKeyFile {
         var text = Files.readString(client.key(), StandardCharsets.ISO_8859_1);
         var bare = BARE.matcher(text);
         if (bare.find()) {
-            var key = encodeDer(
-                    SEQUENCE,
-                    encodeDer(INTEGER, new byte[1]),
-                    readAlgorithmId(client.certificate()),
-                    encodeDer(OCTETS, Base64.getMimeDecoder().decode(bare.group(1))));
+            var algorithm = readAlgorithmId(client.certificate());
+            var octets = encodeDer(OCTETS, Base64.getMimeDecoder().decode(bare.group(1)));
+            var key = encodeDer(SEQUENCE, encodeDer(INTEGER, new byte[1]), algorithm, octets);
             text = "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(key)
                     + "\n-----END PRIVATE KEY-----\n";
         }
@@ -43,10 +41,8 @@ final class PrivateKeyFile {
     /// Returns the first element of the public key's sequence. It is under 128 bytes, so its length takes one byte.
     private static byte[] readAlgorithmId(Path certificate) throws IOException, CertificateException {
         try (var in = Files.newInputStream(certificate)) {
-            var key = CertificateFactory.getInstance("X.509")
-                    .generateCertificate(in)
-                    .getPublicKey()
-                    .getEncoded();
+            var parsed = CertificateFactory.getInstance("X.509").generateCertificate(in);
+            var key = parsed.getPublicKey().getEncoded();
             var start = key[1] >= 0 ? 2 : 2 + (key[1] & 0x7f);
             return Arrays.copyOfRange(key, start, start + 2 + key[start + 1]);
         }

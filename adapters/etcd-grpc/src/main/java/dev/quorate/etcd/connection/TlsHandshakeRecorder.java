@@ -69,11 +69,8 @@ final class TlsHandshakeRecorder implements X509TrustManager, X509KeyManager {
                     .map(Principal::getName)
                     .toList();
         }
-        return own.key()
-                        .filter(key -> List.of(keyTypes).contains(key.getAlgorithm()))
-                        .isPresent()
-                ? ALIAS
-                : null;
+        var fitting = own.key().filter(key -> List.of(keyTypes).contains(key.getAlgorithm()));
+        return fitting.isPresent() ? ALIAS : null;
     }
 
     @Override

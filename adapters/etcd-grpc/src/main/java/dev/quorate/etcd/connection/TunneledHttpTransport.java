@@ -111,13 +111,9 @@ final class TunneledHttpTransport implements EtcdHttpTransport {
         var uri = request.uri();
         var text = new StringBuilder(request.method() + " " + uri.getRawPath()
                 + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()) + " HTTP/1.0\r\n");
-        text.append("Host: ")
-                .append(URI.create(tunnel.remoteUrl(endpoint).toString()).getRawAuthority())
-                .append("\r\n");
-        request.headers()
-                .map()
-                .forEach((name, values) ->
-                        text.append(name).append(": ").append(values.getFirst()).append("\r\n"));
+        var far = URI.create(tunnel.remoteUrl(endpoint).toString());
+        text.append("Host: " + far.getRawAuthority() + "\r\n");
+        request.headers().map().forEach((name, values) -> text.append(name + ": " + values.getFirst() + "\r\n"));
         return text + "Content-Length: " + body.getBytes(StandardCharsets.UTF_8).length + "\r\n\r\n" + body;
     }
 

@@ -131,13 +131,10 @@ public final class PartialSnapshot extends OutputStream {
         if (sum.isEmpty()) {
             return Optional.empty();
         }
+        var earlier = new SnapshotDirectory(target.resolveSibling(".")).listWithMetadata();
+        var sequence = Provenance.Sequence.next(earlier, origin.at(), sum.get());
         var snapshot = new Snapshot(origin.at(), target.toString(), file.size(), sum.get(), origin.revision())
-                .with(Provenance.OF_A_PLAN
-                        .from(origin.cluster())
-                        .withSequence(Provenance.Sequence.next(
-                                new SnapshotDirectory(target.resolveSibling(".")).listWithMetadata(),
-                                origin.at(),
-                                sum.get())));
+                .with(Provenance.OF_A_PLAN.from(origin.cluster()).withSequence(sequence));
         commit(snapshot, Optional.of(origin.endpoint().toString()));
         return Optional.of(snapshot);
     }

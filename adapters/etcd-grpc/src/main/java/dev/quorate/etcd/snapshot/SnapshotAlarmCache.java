@@ -24,13 +24,14 @@ final class SnapshotAlarmCache {
     /// Forgets all other snapshots, because a schedule brings new ones without end.
     List<Snapshot> addAlarms(List<Snapshot> snapshots) {
         byChecksum.keySet().retainAll(snapshots.stream().map(Snapshot::sha256).collect(Collectors.toSet()));
-        return snapshots.stream()
-                .map(snapshot -> snapshot.with(byChecksum.computeIfAbsent(
-                        snapshot.sha256(),
-                        _ -> readDatabaseEnd(Path.of(snapshot.path()))
-                                .map(DatabaseEnd::alarms)
-                                .orElse(List.of()))))
-                .toList();
+        return snapshots.stream().map(one -> one.with(findAlarms(one))).toList();
+    }
+
+    private List<Alarm> findAlarms(Snapshot snapshot) {
+        var file = Path.of(snapshot.path());
+        return byChecksum.computeIfAbsent(
+                snapshot.sha256(),
+                _ -> readDatabaseEnd(file).map(DatabaseEnd::alarms).orElse(List.of()));
     }
 
     static Optional<DatabaseEnd> readDatabaseEnd(Path snapshot) {

@@ -170,15 +170,10 @@ public final class SnapshotDirectory implements SnapshotFolder {
                     || !part.verifiedSha256().equals(Optional.of(described.sha256()))) {
                 throw new OffSiteStorage.DamagedCopy("it does not match its checksum");
             }
-            part.commit(
-                    new Snapshot(
-                                    described.at(),
-                                    directory.resolve(name).toString(),
-                                    described.bytes(),
-                                    described.sha256(),
-                                    described.revision())
-                            .with(described.provenance()),
-                    Optional.empty());
+            var path = directory.resolve(name).toString();
+            var received =
+                    new Snapshot(described.at(), path, described.bytes(), described.sha256(), described.revision());
+            part.commit(received.with(described.provenance()), Optional.empty());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new Cancellation.Preempted("I am shutting down");
@@ -206,15 +201,9 @@ public final class SnapshotDirectory implements SnapshotFolder {
         var end = SnapshotAlarmCache.readDatabaseEnd(file)
                 .orElseThrow(() -> new IOException("it holds no database of etcd"));
         var written = Files.getLastModifiedTime(file).toInstant();
-        SnapshotMetadataFile.write(
-                new Snapshot(
-                                written.isAfter(now) ? now : written,
-                                file.toString(),
-                                Files.size(file),
-                                sum,
-                                end.revision())
-                        .with(Provenance.by(Provenance.Maker.OTHER_TOOL)),
-                Optional.empty());
+        var at = written.isAfter(now) ? now : written;
+        var imported = new Snapshot(at, file.toString(), Files.size(file), sum, end.revision());
+        SnapshotMetadataFile.write(imported.with(Provenance.by(Provenance.Maker.OTHER_TOOL)), Optional.empty());
         return true;
     }
 

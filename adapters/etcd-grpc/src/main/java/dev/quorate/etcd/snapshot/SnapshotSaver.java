@@ -6,7 +6,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.CallOutcome.NotNow;
 import dev.quorate.core.port.CallOutcome.Refused;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.SnapshotReader;
+import dev.quorate.core.port.SnapshotReader.TransferListener;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.GrpcDialer;
@@ -32,11 +32,7 @@ public record SnapshotSaver(SnapshotDirectory snapshotDirectory, GrpcDialer dial
 
     /// Saves a snapshot. Gives up if no data arrives for `stallTimeout`, and tells `transfer` the progress.
     public CallOutcome save(
-            String fileName,
-            JetcdSession session,
-            Url via,
-            Duration stallTimeout,
-            SnapshotReader.TransferListener transfer)
+            String fileName, JetcdSession session, Url via, Duration stallTimeout, TransferListener transfer)
             throws InterruptedException {
         if (!SnapshotDirectory.isValidName(fileName)) {
             return new Refused("\"" + fileName
@@ -68,18 +64,15 @@ public record SnapshotSaver(SnapshotDirectory snapshotDirectory, GrpcDialer dial
             JetcdSession session,
             Url via,
             Duration stallTimeout,
-            SnapshotReader.TransferListener transfer)
+            TransferListener transfer)
             throws IOException, InterruptedException {
         try (var stream = new SnapshotStream(dialer.channelBuilder(via, stallTimeout))) {
             var at = clock.now();
             // Reads the member's local view, because a snapshot is needed most when the quorum is gone.
-            var local = GetOption.builder()
-                    .withSerializable(true)
-                    .withKeysOnly(true)
-                    .build();
+            var local = GetOption.builder().withSerializable(true).withKeysOnly(true);
             var key = ByteSequence.from(AuthTokens.PROBE_KEY, StandardCharsets.UTF_8);
-            var before = session.await(session.client().getKVClient().get(key, local))
-                    .getHeader();
+            var read = session.client().getKVClient().get(key, local.build());
+            var before = session.await(read).getHeader();
             var whole = stream.streamTo(
                     piece -> piece.getBlob().writeTo(part),
                     channel -> ClientInterceptors.intercept(channel, session.login()));
@@ -91,8 +84,9 @@ public record SnapshotSaver(SnapshotDirectory snapshotDirectory, GrpcDialer dial
                 return new Refused(via + " sent nothing for " + stallTimeout.toSeconds() + " s, after "
                         + (part.bytesWritten() >> 20) + " MiB of its snapshot. None was kept.");
             }
-            return part.commit(new SnapshotDirectory.Origin(
-                            at, via, before.getRevision(), new ClusterId(before.getClusterId())))
+            var origin =
+                    new SnapshotDirectory.Origin(at, via, before.getRevision(), new ClusterId(before.getClusterId()));
+            return part.commit(origin)
                     .<CallOutcome>map(kept -> new CallOutcome.Done(List.of("saved " + fileName + ": " + kept.bytes()
                             + " bytes, revision " + kept.revision() + ", SHA-256 " + kept.sha256())))
                     .orElseGet(() ->
@@ -113,10 +107,7 @@ public record SnapshotSaver(SnapshotDirectory snapshotDirectory, GrpcDialer dial
 
     /// Waits for the snapshot. Closing the stream ends the call; a last piece then finds the part closed.
     private TransferResult awaitTransfer(
-            CompletableFuture<?> whole,
-            PartialSnapshot part,
-            Duration stallTimeout,
-            SnapshotReader.TransferListener transfer)
+            CompletableFuture<?> whole, PartialSnapshot part, Duration stallTimeout, TransferListener transfer)
             throws ExecutionException, InterruptedException {
         var seen = 0L;
         var moved = clock.elapsed();

@@ -41,27 +41,27 @@ public final class SnapshotStream implements AutoCloseable {
     /// Has no deadline: a snapshot may take as long as it keeps arriving, and the caller watches that.
     public CompletableFuture<Boolean> streamTo(Sink sink, Function<ManagedChannel, Channel> login) {
         var whole = new CompletableFuture<Boolean>();
-        MaintenanceGrpc.newStub(login.apply(channel))
-                .snapshot(SnapshotRequest.getDefaultInstance(), new StreamObserver<>() {
-                    @Override
-                    public void onNext(SnapshotResponse piece) {
-                        try {
-                            sink.accept(piece);
-                        } catch (IOException e) {
-                            whole.completeExceptionally(e);
-                        }
-                    }
+        var etcd = MaintenanceGrpc.newStub(login.apply(channel));
+        etcd.snapshot(SnapshotRequest.getDefaultInstance(), new StreamObserver<>() {
+            @Override
+            public void onNext(SnapshotResponse piece) {
+                try {
+                    sink.accept(piece);
+                } catch (IOException e) {
+                    whole.completeExceptionally(e);
+                }
+            }
 
-                    @Override
-                    public void onError(Throwable thrown) {
-                        whole.completeExceptionally(thrown);
-                    }
+            @Override
+            public void onError(Throwable thrown) {
+                whole.completeExceptionally(thrown);
+            }
 
-                    @Override
-                    public void onCompleted() {
-                        whole.complete(true);
-                    }
-                });
+            @Override
+            public void onCompleted() {
+                whole.complete(true);
+            }
+        });
         return whole;
     }
 
