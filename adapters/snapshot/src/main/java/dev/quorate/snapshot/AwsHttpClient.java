@@ -23,8 +23,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Carries the requests of one session, one at a time, and repeats them after a pause. It checks the brake several
-/// times a second, and follows no redirect.
+/// Carries the requests of one session, one at a time, and repeats them after a pause. It checks for cancellation
+/// several times a second, and follows no redirect.
 final class AwsHttpClient implements AutoCloseable {
     private static final Duration TO_CONNECT = Duration.ofSeconds(10);
     private static final Duration SILENCE = Duration.ofSeconds(30);
@@ -111,17 +111,13 @@ final class AwsHttpClient implements AutoCloseable {
                     if (!answer.isTransient() || tries >= TRIES_WHEN_BUSY) {
                         return answer;
                     }
-                    askedSeconds = answer.header("Retry-After")
-                            .filter(text -> text.matches("\\d{1,6}"))
-                            .map(Long::parseLong)
-                            .orElse(0L);
+                    var asked = answer.header("Retry-After").orElse("");
+                    askedSeconds = asked.matches("\\d{1,6}") ? Long.parseLong(asked) : 0;
                 } catch (ExecutionException e) {
                     var cause = Objects.requireNonNullElse(e.getCause(), e);
                     if (++unanswered == TRIES_WITHOUT_ANSWER || cause instanceof HttpTimeoutException) {
-                        throw new IOException(
-                                request.server() + " gives no answer ("
-                                        + Objects.requireNonNullElse(cause.getMessage(), "no connection") + ")",
-                                e);
+                        var why = Objects.requireNonNullElse(cause.getMessage(), "no connection");
+                        throw new IOException(request.server() + " gives no answer (" + why + ")", e);
                     }
                 }
                 backOff(tries, askedSeconds);
@@ -156,12 +152,8 @@ final class AwsHttpClient implements AutoCloseable {
             }
         }
         lastByte = clock.elapsed();
-        var response = awaitResponse(
-                request,
-                http.sendAsync(
-                        built.build(),
-                        HttpResponse.BodyHandlers.limiting(
-                                head -> bodySubscriber(head, spare), S3FileStorage.PART_BYTES)));
+        var body = HttpResponse.BodyHandlers.limiting(head -> bodySubscriber(head, spare), S3FileStorage.PART_BYTES);
+        var response = awaitResponse(request, http.sendAsync(built.build(), body));
         return new AwsResponse(request, response.statusCode(), response.headers(), response.body());
     }
 
@@ -174,9 +166,8 @@ final class AwsHttpClient implements AutoCloseable {
 
     private HttpResponse.BodySubscriber<byte[]> bodySubscriber(HttpResponse.ResponseInfo head, byte[] spare) {
         lastByte = clock.elapsed();
-        var body = new ResponseBody(
-                spare,
-                Math.clamp(head.headers().firstValueAsLong("Content-Length").orElse(0), 0, S3FileStorage.PART_BYTES));
+        var announced = head.headers().firstValueAsLong("Content-Length").orElse(0);
+        var body = new ResponseBody(spare, Math.clamp(announced, 0, S3FileStorage.PART_BYTES));
         return HttpResponse.BodySubscribers.mapping(
                 HttpResponse.BodySubscribers.ofByteArrayConsumer(piece -> {
                     lastByte = clock.elapsed();

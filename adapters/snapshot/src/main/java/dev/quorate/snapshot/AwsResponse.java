@@ -67,12 +67,13 @@ final class AwsResponse {
 
     /// S3 may report a failure in the body of a success. An object's own bytes are never taken for one.
     private Optional<XmlElement> findError() {
-        return status / 100 == 2 && request.headers().containsKey("Range")
-                ? Optional.empty()
-                : parseXml()
-                        .flatMap(xml -> xml.name().equals("Error")
-                                ? Optional.of(xml)
-                                : xml.childrenWithName("Error").stream().findFirst());
+        if (status / 100 == 2 && request.headers().containsKey("Range")) {
+            return Optional.empty();
+        }
+        return parseXml()
+                .flatMap(xml -> xml.name().equals("Error")
+                        ? Optional.of(xml)
+                        : xml.childrenWithName("Error").stream().findFirst());
     }
 
     boolean isOk() {
@@ -104,20 +105,14 @@ final class AwsResponse {
 
     /// Quotes the error's code, and its message unless there is `advice`. Its other fields repeat the request.
     IOException toException(String advice) {
-        var message = OPAQUE.matcher(withoutSecrets(findError()
-                        .map(xml -> S3Client.childText(xml, "Message"))
-                        .orElse("")))
-                .replaceAll("[hidden]");
+        var said = findError().map(xml -> S3Client.childText(xml, "Message")).orElse("");
+        var message = OPAQUE.matcher(withoutSecrets(said)).replaceAll("[hidden]");
         var head = (request.server() + " answers HTTP " + status + " " + withoutSecrets(errorCode())).strip();
         if (!advice.isEmpty()) {
             return new IOException(head + ". " + advice);
         }
-        return new IOException(
-                message.isEmpty()
-                        ? head
-                        : head + ": "
-                                + TextEscaper.truncate(
-                                        TextEscaper.escapeLine(message).replace('`', '\''), LONGEST_MESSAGE));
+        var quoted = TextEscaper.truncate(TextEscaper.escapeLine(message).replace('`', '\''), LONGEST_MESSAGE);
+        return new IOException(message.isEmpty() ? head : head + ": " + quoted);
     }
 
     private String withoutSecrets(String text) {

@@ -30,6 +30,7 @@ record CgroupMemoryGuard(List<Limit> limits) implements Cancellation {
             var isV2 = line.startsWith("0::");
             if (fields.length == 3 && (isV2 || fields[1].equals("memory"))) {
                 var mount = root.resolve("sys/fs/cgroup").resolve(fields[1]);
+                var unreclaimable = isV2 ? USED_IN_V2 : USED_IN_V1;
                 // A container may be told the host's path, and see its own cgroup at the top.
                 for (var group = Path.of(mount + fields[2]).normalize();
                         group != null && group.startsWith(mount);
@@ -37,10 +38,7 @@ record CgroupMemoryGuard(List<Limit> limits) implements Cancellation {
                     for (var limit : readLines(group.resolve(isV2 ? "memory.max" : "memory.limit_in_bytes"))) {
                         // No limit is `max`, or a number of 19 digits.
                         if (limit.matches("\\d{1,18}")) {
-                            limits.add(new Limit(
-                                    Long.parseLong(limit),
-                                    group.resolve("memory.stat"),
-                                    isV2 ? USED_IN_V2 : USED_IN_V1));
+                            limits.add(new Limit(Long.parseLong(limit), group.resolve("memory.stat"), unreclaimable));
                         }
                     }
                 }

@@ -33,14 +33,12 @@ public record EtcdPrograms(List<Path> folders) {
         if (etcdctl.isEmpty()) {
             return Optional.empty();
         }
+        var server = etcd.orElseThrow();
         // The etcdctl of 3.5 still restores.
         return findProgram("etcdutl", "version", wanted)
                 .or(() -> etcdctl.filter(_ -> !wanted.isAtLeast(3, 6, 0)))
                 .map(restorer -> new Toolset(
-                        etcd.orElseThrow().version(),
-                        etcd.orElseThrow().path(),
-                        etcdctl.get().path(),
-                        restorer.path()));
+                        server.version(), server.path(), etcdctl.get().path(), restorer.path()));
     }
 
     /// Says which programs are missing for this version, as a clause.

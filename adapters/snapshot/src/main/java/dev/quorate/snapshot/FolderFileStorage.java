@@ -93,11 +93,9 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
 
     private static Optional<Entry> readEntry(Path file) throws IOException {
         try {
-            var is = Files.readAttributes(file, BasicFileAttributes.class);
-            return Optional.of(new Entry(
-                    file.getFileName().toString(),
-                    is.size(),
-                    is.lastModifiedTime().toString()));
+            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            var version = attributes.lastModifiedTime().toString();
+            return Optional.of(new Entry(file.getFileName().toString(), attributes.size(), version));
         } catch (NoSuchFileException _) {
             return Optional.empty();
         }

@@ -88,12 +88,12 @@ final class S3Client implements AutoCloseable {
             throws IOException {
         var key = bucket.credentials().currentKey(http, bucket.clock());
         var signed = new ArrayList<AwsHttpClient.Request>();
+        var credentials = key.token().isEmpty()
+                ? Credentials.of(key.id(), key.secret())
+                : Credentials.of(key.id(), key.secret(), key.token());
         var signer = Client.s3()
                 .region(bucket.region())
-                .credentials(
-                        key.token().isEmpty()
-                                ? Credentials.of(key.id(), key.secret())
-                                : Credentials.of(key.id(), key.secret(), key.token()))
+                .credentials(credentials)
                 .baseUrlFactory((_, _) -> bucket.server() + "/")
                 .httpClient((url, verb, all, _, _, _) -> {
                     signed.add(new AwsHttpClient.Request(

@@ -96,12 +96,9 @@ public final class S3Credentials {
         var token = Files.readString(identity.tokenFile()).strip();
         var form = "Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleArn=" + urlEncode(identity.role())
                 + "&RoleSessionName=" + urlEncode(identity.session()) + "&WebIdentityToken=" + urlEncode(token);
-        var answer = web.send(() -> new AwsHttpClient.Request(
-                "POST",
-                identity.sts(),
-                Map.of("Content-Type", "application/x-www-form-urlencoded"),
-                form.getBytes(StandardCharsets.UTF_8),
-                List.of(token)));
+        var headers = Map.of("Content-Type", "application/x-www-form-urlencoded");
+        var body = form.getBytes(StandardCharsets.UTF_8);
+        var answer = web.send(() -> new AwsHttpClient.Request("POST", identity.sts(), headers, body, List.of(token)));
         var fields = answer.orThrow().parseXml().stream()
                 .flatMap(xml -> xml.childrenWithName("AssumeRoleWithWebIdentityResult").stream())
                 .flatMap(result -> result.childrenWithName("Credentials").stream())
@@ -118,19 +115,16 @@ public final class S3Credentials {
             throws IOException {
         var token = container.authorization().read();
         try (var local = web.withoutProxy()) {
-            return parseJsonKey(sendRequest(
-                    local, "GET", container.url(), token.isEmpty() ? Map.of() : Map.of("Authorization", token)));
+            var headers = token.isEmpty() ? Map.<String, String>of() : Map.of("Authorization", token);
+            return parseJsonKey(sendRequest(local, "GET", container.url(), headers));
         }
     }
 
     /// IMDSv2 only.
     private static S3AccessKey fetchInstanceKey(URI service, AwsHttpClient web) throws IOException {
         try (var local = web.withoutProxy()) {
-            var token = sendRequest(
-                    local,
-                    "PUT",
-                    service.resolve("/latest/api/token"),
-                    Map.of("X-aws-ec2-metadata-token-ttl-seconds", "300"));
+            var lifetime = Map.of("X-aws-ec2-metadata-token-ttl-seconds", "300");
+            var token = sendRequest(local, "PUT", service.resolve("/latest/api/token"), lifetime);
             var session = Map.of("X-aws-ec2-metadata-token", token.orThrow().text());
             var roles = sendRequest(local, "GET", service.resolve(ROLES), session);
             if (roles.isNotFound() || !roles.orThrow().text().matches("[\\w+=,.@-]{1,128}")) {

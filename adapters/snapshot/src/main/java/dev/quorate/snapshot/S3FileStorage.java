@@ -50,10 +50,8 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
                 for (var object : page.childrenWithName("Contents")) {
                     var key = S3Client.childText(object, "Key");
                     if (key.startsWith(prefix)) {
-                        entries.add(new Entry(
-                                key.substring(prefix.length()),
-                                parseSize(object),
-                                S3Client.childText(object, "ETag") + S3Client.childText(object, "LastModified")));
+                        var version = S3Client.childText(object, "ETag") + S3Client.childText(object, "LastModified");
+                        entries.add(new Entry(key.substring(prefix.length()), parseSize(object), version));
                     }
                 }
                 if (!S3Client.childText(page, "IsTruncated").equals("true")) {
@@ -168,11 +166,8 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
                         s3.sendForXml(HttpMethod.POST, key, Map.of("uploads", ""), new byte[0]), "UploadId"));
             }
             count++;
-            var tag = s3.send(
-                            HttpMethod.PUT,
-                            key,
-                            Map.of("partNumber", Integer.toString(count), "uploadId", upload.orElseThrow()),
-                            bytes)
+            var query = Map.of("partNumber", Integer.toString(count), "uploadId", upload.orElseThrow());
+            var tag = s3.send(HttpMethod.PUT, key, query, bytes)
                     .header("ETag")
                     .orElseThrow(() -> new IOException("it took a part and gave no ETag"));
             sent.append("<Part><PartNumber>" + count + "</PartNumber><ETag>"
@@ -188,11 +183,8 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
                         .childrenWithName("Upload")) {
                     var left = S3Client.childText(open, "Key");
                     if (left.startsWith(prefix) && EncryptedStorage.isCopyName(left.substring(prefix.length()))) {
-                        s3.send(
-                                HttpMethod.DELETE,
-                                left,
-                                Map.of("uploadId", S3Client.childText(open, "UploadId")),
-                                new byte[0]);
+                        var id = S3Client.childText(open, "UploadId");
+                        s3.send(HttpMethod.DELETE, left, Map.of("uploadId", id), new byte[0]);
                     }
                 }
             } catch (Cancellation.Preempted e) {
@@ -212,11 +204,8 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
             sendPart(last);
             var list = "<CompleteMultipartUpload xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">" + sent
                     + "</CompleteMultipartUpload>";
-            var _ = s3.sendForXml(
-                    HttpMethod.POST,
-                    key,
-                    Map.of("uploadId", upload.orElseThrow()),
-                    list.getBytes(StandardCharsets.UTF_8));
+            var query = Map.of("uploadId", upload.orElseThrow());
+            var _ = s3.sendForXml(HttpMethod.POST, key, query, list.getBytes(StandardCharsets.UTF_8));
             upload = Optional.empty();
         }
 

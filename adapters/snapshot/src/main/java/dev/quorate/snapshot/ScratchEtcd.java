@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// A cluster of one member in a scratch folder. It listens on Unix sockets there and on no port: a port on loopback
 /// would serve every secret of the cluster to every user of this machine.
-record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancellation brake) {
+record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancellation cancellation) {
     private static final String NAME = "drill";
 
     /// etcd takes `host:port` for the name of a socket file in its working directory.
@@ -29,10 +29,8 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
 
     /// The restore erases the old members, so nothing in the result knows an address of the real cluster as a peer.
     ScratchFolder.ChildProcess restore(Path snapshot) throws IOException {
-        return scratch.start(
-                toolset.restorer(),
-                addIdentityFlags(
-                        "snapshot", "restore", snapshot.toAbsolutePath().toString()));
+        var file = snapshot.toAbsolutePath().toString();
+        return scratch.start(toolset.restorer(), addIdentityFlags("snapshot", "restore", file));
     }
 
     /// Lets the restore test in without a password, which the bot may not have and no program should be handed.
@@ -62,21 +60,19 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
     }
 
     private List<String> addIdentityFlags(String... words) {
-        return Stream.concat(
-                        Stream.of(words),
-                        Stream.of(
-                                "--name=" + NAME,
-                                "--data-dir=data",
-                                "--initial-cluster=" + NAME + "=" + PEER,
-                                "--initial-advertise-peer-urls=" + PEER,
-                                "--initial-cluster-token=" + scratch.folder().getFileName()))
-                .toList();
+        var identity = Stream.of(
+                "--name=" + NAME,
+                "--data-dir=data",
+                "--initial-cluster=" + NAME + "=" + PEER,
+                "--initial-advertise-peer-urls=" + PEER,
+                "--initial-cluster-token=" + scratch.folder().getFileName());
+        return Stream.concat(Stream.of(words), identity).toList();
     }
 
     /// Waits until the member serves, and returns its revision. Empty if it ends first.
     OptionalLong awaitRevision(ScratchFolder.ChildProcess member) throws IOException, InterruptedException {
         while (!member.hasEnded()) {
-            brake.throwIfCanceled();
+            cancellation.throwIfCanceled();
             var status = runEtcdctl("5s", "endpoint", "status");
             if (status.isPresent()) {
                 return OptionalLong.of(
@@ -98,11 +94,11 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
         var unnamed = revision == newest
                 ? hashKv(0).filter(hash -> hash.at("/header/revision").asLong() == revision)
                 : Optional.<JsonNode>empty();
-        return (unnamed.isPresent() ? unnamed : hashKv(revision))
-                .map(hash -> new DataHash.Hashed(
-                        revision,
-                        hash.path("compact_revision").asLong(),
-                        hash.path("hash").asLong()));
+        var answer = unnamed.isPresent() ? unnamed : hashKv(revision);
+        return answer.map(hash -> {
+            var compacted = hash.path("compact_revision").asLong();
+            return new DataHash.Hashed(revision, compacted, hash.path("hash").asLong());
+        });
     }
 
     private Optional<JsonNode> hashKv(long revision) throws IOException, InterruptedException {
@@ -110,12 +106,9 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
     }
 
     private Optional<JsonNode> runEtcdctl(String within, String... words) throws IOException, InterruptedException {
-        var call = scratch.start(
-                toolset.etcdctl(),
-                Stream.concat(
-                                Stream.of("--endpoints=" + CLIENT, "--write-out=json", "--command-timeout=" + within),
-                                Stream.of(words))
-                        .toList());
-        return call.awaitSuccess(brake) ? Optional.of(JSON.readTree(call.readOutput())) : Optional.empty();
+        var flags = Stream.of("--endpoints=" + CLIENT, "--write-out=json", "--command-timeout=" + within);
+        var arguments = Stream.concat(flags, Stream.of(words)).toList();
+        var call = scratch.start(toolset.etcdctl(), arguments);
+        return call.awaitSuccess(cancellation) ? Optional.of(JSON.readTree(call.readOutput())) : Optional.empty();
     }
 }

@@ -77,7 +77,7 @@ final class ScratchFolder implements Closeable {
     /// A program's output stays in the folder, because it may hold keys of the cluster.
     record ChildProcess(String name, Process process, Path out, Path errors) {
 
-        /// Waits until the program ends or the brake throws. Returns whether it succeeded.
+        /// Waits until the program ends or the test is canceled. Returns whether it succeeded.
         boolean awaitSuccess(Cancellation cancellation) throws IOException, InterruptedException {
             do {
                 cancellation.throwIfCanceled();
@@ -148,7 +148,7 @@ final class ScratchFolder implements Closeable {
         return new ChildProcess(name, process, out, errors);
     }
 
-    /// If this fails or is interrupted, the janitor does the rest.
+    /// If this fails or is interrupted, the cleaner does the rest.
     @Override
     public void close() throws IOException {
         try (var word = cleaner.getOutputStream()) {

@@ -18,21 +18,12 @@ import org.jdbi.v3.core.Jdbi;
 
 /// The incidents. They share the tables of the runs, so one chain of hashes, the backups and `verify` cover both. Only
 /// the id tells them apart, because the hashes cover it.
-final class IncidentTables implements IncidentRecord {
+record IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) implements IncidentRecord {
     /// Stands before the cluster's name. An older release then finds no incident among a cluster's runs, and it takes
     /// one that ends with `closed` for a run that is over. So it can still use the store.
     private static final String CLUSTER = "incident/";
 
-    private final StrictJson<IncidentEvent> json = new StrictJson<>(IncidentEvent.class, "the event");
-    private final Jdbi database;
-    private final RunTables rows;
-    private final SqlAuditRecord record;
-
-    IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) {
-        this.database = database;
-        this.rows = rows;
-        this.record = record;
-    }
+    private static final StrictJson<IncidentEvent> JSON = new StrictJson<>(IncidentEvent.class, "the event");
 
     @Override
     public void append(IncidentEntry entry) {
@@ -41,7 +32,7 @@ final class IncidentTables implements IncidentRecord {
         if ((entry.sequence() == 1) != (entry.event() instanceof IncidentEvent.Opened)) {
             throw new StoreException(where + " cannot be written: an incident begins with its only opening");
         }
-        var body = json.write(where, entry.event());
+        var body = JSON.write(where, entry.event());
         var end = record.write(() -> database.inTransaction(transaction -> {
             RunTables.requireNext(transaction, id, entry.sequence());
             if (entry.event() instanceof IncidentEvent.Opened opened) {
@@ -61,7 +52,7 @@ final class IncidentTables implements IncidentRecord {
             var entries = new ArrayList<IncidentEntry>();
             for (var row : stored) {
                 var event = row.parseEvent(
-                        entries.size() + 1, body -> json.read(EventCodec.describeEvent(id, row.sequence()), body));
+                        entries.size() + 1, body -> JSON.read(EventCodec.describeEvent(id, row.sequence()), body));
                 entries.add(new IncidentEntry(incident, row.sequence(), row.parseTime(), event));
             }
             rows.requireSigned(id, stored);

@@ -11,23 +11,19 @@ import java.util.Optional;
 public final class LeaderLease {
     private final LeaseTable table;
     private final LeaseTable.Holder holder;
-    private final LeaseTiming leaseTiming;
+    private final LeaseTiming timing;
     private final MonotonicClock monotonic;
     private Duration until;
     private Optional<String> lost = Optional.empty();
 
     /// - `taken`: the value of `monotonic` when the attempt to take the lease started
     LeaderLease(
-            LeaseTable table,
-            LeaseTable.Holder holder,
-            LeaseTiming leaseTiming,
-            MonotonicClock monotonic,
-            Duration taken) {
+            LeaseTable table, LeaseTable.Holder holder, LeaseTiming timing, MonotonicClock monotonic, Duration taken) {
         this.table = table;
         this.holder = holder;
-        this.leaseTiming = leaseTiming;
+        this.timing = timing;
         this.monotonic = monotonic;
-        this.until = taken.plus(leaseTiming.lease());
+        this.until = taken.plus(timing.lease());
     }
 
     /// Returns the fencing token. Each owner's is higher than all earlier ones that the store knows.
@@ -43,7 +39,7 @@ public final class LeaderLease {
     public synchronized boolean isHeld() {
         if (lost.isEmpty() && monotonic.upperBound().compareTo(until) >= 0) {
             markLost("the lease ran out: no beat went through for "
-                    + leaseTiming.lease().toSeconds() + " s");
+                    + timing.lease().toSeconds() + " s");
         }
         return lost.isEmpty();
     }
@@ -60,7 +56,7 @@ public final class LeaderLease {
         }
         var began = monotonic.upperBound();
         if (table.heartbeat(holder)) {
-            extend(began.plus(leaseTiming.lease()));
+            extend(began.plus(timing.lease()));
         } else {
             markLost("another bot leads");
         }

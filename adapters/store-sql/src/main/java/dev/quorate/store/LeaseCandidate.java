@@ -21,7 +21,7 @@ public final class LeaseCandidate implements AutoCloseable {
     private final Optional<SharedSigningKey> key;
     private final RowSigner signatures;
     private final String owner;
-    private final LeaseTiming leaseTiming;
+    private final LeaseTiming timing;
     private final MonotonicClock monotonic;
     private volatile Optional<Heartbeat> seen = Optional.empty();
 
@@ -34,7 +34,7 @@ public final class LeaseCandidate implements AutoCloseable {
             SchemaMigrator schema,
             Optional<SharedSigningKey> key,
             String owner,
-            LeaseTiming leaseTiming,
+            LeaseTiming timing,
             MonotonicClock monotonic) {
         this.address = address;
         this.pool = pool;
@@ -43,7 +43,7 @@ public final class LeaseCandidate implements AutoCloseable {
         this.key = key;
         this.signatures = RowSigner.withKey(key.map(SharedSigningKey::secret));
         this.owner = owner;
-        this.leaseTiming = leaseTiming;
+        this.timing = timing;
         this.monotonic = monotonic;
     }
 
@@ -56,7 +56,7 @@ public final class LeaseCandidate implements AutoCloseable {
             String password,
             Optional<SharedSigningKey> key,
             String owner,
-            LeaseTiming leaseTiming,
+            LeaseTiming timing,
             MonotonicClock monotonic) {
         return PostgresqlErrors.runTranslating(address, () -> {
             var pool = PostgresqlConnections.openPool(address, password, false);
@@ -64,9 +64,9 @@ public final class LeaseCandidate implements AutoCloseable {
             try {
                 PostgresqlConnections.requireDurability(address, pool);
                 schema.createOrCheck();
-                var leaseCandidate = new LeaseCandidate(address, pool, schema, key, owner, leaseTiming, monotonic);
-                leaseCandidate.requireSameKey();
-                return leaseCandidate;
+                var candidate = new LeaseCandidate(address, pool, schema, key, owner, timing, monotonic);
+                candidate.requireSameKey();
+                return candidate;
             } catch (SQLException | RuntimeException e) {
                 pool.close();
                 throw PostgresqlErrors.translate(address, e);
@@ -97,8 +97,8 @@ public final class LeaseCandidate implements AutoCloseable {
 
     private boolean isExpired(LeaseTable.Row row) {
         var beat = trackHeartbeat(row);
-        var trusted = row.trusted().compareTo(leaseTiming.lease()) > 0 ? row.trusted() : leaseTiming.lease();
-        return row.isFree() || age(beat).compareTo(trusted.plus(leaseTiming.longestCall())) > 0;
+        var trusted = row.trusted().compareTo(timing.lease()) > 0 ? row.trusted() : timing.lease();
+        return row.isFree() || age(beat).compareTo(trusted.plus(timing.longestCall())) > 0;
     }
 
     /// Counts from the end of the query, so that this bot never overestimates the heartbeat's age.
@@ -119,11 +119,11 @@ public final class LeaseCandidate implements AutoCloseable {
             schema.createOrCheck();
             requireSameKey();
             var began = monotonic.upperBound();
-            if (!leases.tryAcquire(row, owner, leaseTiming.lease())) {
+            if (!leases.tryAcquire(row, owner, timing.lease())) {
                 return Optional.empty();
             }
-            var lease = new LeaderLease(
-                    leases, new LeaseTable.Holder(owner, row.epoch() + 1), leaseTiming, monotonic, began);
+            var lease =
+                    new LeaderLease(leases, new LeaseTable.Holder(owner, row.epoch() + 1), timing, monotonic, began);
             return Optional.of(openAsLeader(lease));
         } catch (SQLException e) {
             throw PostgresqlErrors.translate(address, e);

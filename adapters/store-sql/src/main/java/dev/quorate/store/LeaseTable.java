@@ -21,8 +21,8 @@ record LeaseTable(Jdbi database) {
     private static final String WHERE_HOLDER = "where name = 'bot' and epoch = :epoch and owner = :owner";
 
     Row read() {
-        return database.withHandle(handle -> handle.createQuery(
-                        "select owner, epoch, beat, millis from lease where name = 'bot'")
+        var query = "select owner, epoch, beat, millis from lease where name = 'bot'";
+        return database.withHandle(handle -> handle.createQuery(query)
                 .map((row, _) -> new Row(
                         row.getString("owner"),
                         row.getLong("epoch"),

@@ -35,10 +35,8 @@ final class PostgresqlErrors {
     /// Returns whether the database clearly refused and is otherwise healthy. After any other error, the outcome of a
     /// change and the database's availability are unknown.
     static boolean isClearRefusal(Exception fault) {
-        return fault instanceof StoreException
-                || findSqlState(fault)
-                        .filter(state -> state.startsWith("22") || state.startsWith("23"))
-                        .isPresent();
+        var state = findSqlState(fault).orElse("");
+        return fault instanceof StoreException || state.startsWith("22") || state.startsWith("23");
     }
 
     private static String describeState(String state) {

@@ -83,10 +83,8 @@ public record StoreBackup(Path file) {
             if (secret.isEmpty() && copy.isSigned()) {
                 throw new StoreException("I restored nothing: " + keyFile() + " is missing. Put it beside the backup.");
             }
-            var _ = copy.labelAndVerify(
-                    "I restored nothing: " + file,
-                    secret,
-                    Files.getLastModifiedTime(file).toInstant());
+            var made = Files.getLastModifiedTime(file).toInstant();
+            var _ = copy.labelAndVerify("I restored nothing: " + file, secret, made);
             return copy;
         } catch (IOException | SQLException | RuntimeException e) {
             copy.close();

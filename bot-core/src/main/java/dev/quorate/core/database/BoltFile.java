@@ -109,13 +109,12 @@ public final class BoltFile {
         }
         var meta = start.slice(at + BoltPage.HEADER, META);
         meta.order(detectByteOrder(meta, 0));
-        return meta.getInt(0) == MAGIC
-                        && meta.getInt(4) == VERSION
-                        && checksum(meta) == meta.getLong(CHECKED)
-                        && isPageSize(meta.getInt(8))
-                ? Optional.of(
-                        new Meta(meta.getInt(8), meta.getLong(16), meta.getLong(40), meta.getLong(48), meta.order()))
-                : Optional.empty();
+        var isValid = meta.getInt(0) == MAGIC && meta.getInt(4) == VERSION && checksum(meta) == meta.getLong(CHECKED);
+        if (!isValid || !isPageSize(meta.getInt(8))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Meta(meta.getInt(8), meta.getLong(16), meta.getLong(40), meta.getLong(48), meta.order()));
     }
 
     /// The magic number at `at` tells the byte order of the machine that wrote it. s390x is big-endian.

@@ -62,10 +62,11 @@ public final class EtcdDatabase {
             var newest = last.isPresent() ? readLong(last.get().key()) : 1;
             // If the newest change was a deletion, it may be compacted away. etcd then counts from the compaction.
             var compacted = Math.max(readNumber(meta, "finishedCompactRev"), readNumber(meta, "scheduledCompactRev"));
-            var end = new DatabaseEnd(
-                            Math.max(newest, compacted),
-                            readNumber(meta, "consistent_index"),
-                            last.isPresent() ? toChange(last.get(), newest, readRecentKeys(keys)) : Optional.empty())
+            var index = readNumber(meta, "consistent_index");
+            var change = last.isPresent()
+                    ? toChange(last.get(), newest, readRecentKeys(keys))
+                    : Optional.<StoredChange>empty();
+            var end = new DatabaseEnd(Math.max(newest, compacted), index, change)
                     .withMembers(tryReadMembers(bolt))
                     .alarmed(readAlarms(bolt))
                     .withSize(bolt.allocatedBytes())
@@ -81,9 +82,7 @@ public final class EtcdDatabase {
         var entry = bolt.findEntry("cluster", "clusterVersion");
         return entry.isEmpty()
                 ? Optional.empty()
-                : Version.parse(StandardCharsets.US_ASCII
-                        .decode(entry.get().readValue(LONGEST_VERSION))
-                        .toString());
+                : Version.parse(decodeAscii(entry.get().readValue(LONGEST_VERSION)));
     }
 
     private static Optional<Version> tryReadVersion(BoltFile bolt) throws IOException {
@@ -132,8 +131,7 @@ public final class EtcdDatabase {
                 bolt.findBucket("members").orElseThrow(() -> new CorruptFileException("it has no members of etcd"));
         var members = new ArrayList<StoredMembers.One>();
         for (var entry : stored.readEntries()) {
-            var id = MemberId.parse(
-                            StandardCharsets.US_ASCII.decode(entry.key()).toString())
+            var id = MemberId.parse(decodeAscii(entry.key()))
                     .orElseThrow(() -> new CorruptFileException("a member in it has no id"));
             var json =
                     StandardCharsets.UTF_8.decode(entry.readValue(MOST_VALUE)).toString();
@@ -150,12 +148,12 @@ public final class EtcdDatabase {
     /// Reads `{"voters":[1,2],"learners":[3]}`. A database of etcd 3.4 has none.
     private static StoredMembership.ConfState readConfState(BoltBucket meta) throws IOException {
         var entry = meta.get("confState");
-        var json = entry.isEmpty()
-                ? ""
-                : StandardCharsets.US_ASCII
-                        .decode(entry.get().readValue(MOST_VALUE))
-                        .toString();
+        var json = entry.isEmpty() ? "" : decodeAscii(entry.get().readValue(MOST_VALUE));
         return new StoredMembership.ConfState(parseIds("voters", json), parseIds("learners", json));
+    }
+
+    private static String decodeAscii(ByteBuffer bytes) {
+        return StandardCharsets.US_ASCII.decode(bytes).toString();
     }
 
     private static Set<MemberId> parseIds(String field, String json) {

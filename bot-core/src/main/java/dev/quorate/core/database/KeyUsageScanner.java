@@ -64,13 +64,13 @@ public final class KeyUsageScanner {
     /// Counts the keys of a snapshot of this revision. Empty if its database is damaged or has too many.
     public static Optional<KeyCount> countKeys(ByteSource file, long revision) throws IOException {
         var result = scan(file, MOST_SLOTS);
-        return result.usage() instanceof Usage.Read read
-                ? Optional.of(new KeyCount(
-                        revision,
-                        read.prefixes().stream().mapToLong(Usage.Prefix::keys).sum(),
-                        OptionalLong.of(result.permanent().unleasedCount()),
-                        OptionalLong.of(result.permanent().count())))
-                : Optional.empty();
+        if (!(result.usage() instanceof Usage.Read read)) {
+            return Optional.empty();
+        }
+        var keys = read.prefixes().stream().mapToLong(Usage.Prefix::keys).sum();
+        var unleased = OptionalLong.of(result.permanent().unleasedCount());
+        var permanent = OptionalLong.of(result.permanent().count());
+        return Optional.of(new KeyCount(revision, keys, unleased, permanent));
     }
 
     private static Result scan(ByteSource file, int mostSlots) throws IOException {
@@ -87,12 +87,9 @@ public final class KeyUsageScanner {
             for (var shares = 1; shares <= MOST_SHARES; shares *= 4) {
                 var sums = scanInShares(keys, EtcdDatabase.readNumber(meta, "finishedCompactRev"), shares, mostSlots);
                 if (sums.isPresent()) {
-                    return new Result(
-                            new Usage.Read(
-                                    bolt.pageCount() * bolt.pageSize(),
-                                    free,
-                                    sums.get().prefixes().toList()),
-                            sums.get().permanent());
+                    var prefixes = sums.get().prefixes().toList();
+                    var usage = new Usage.Read(bolt.pageCount() * bolt.pageSize(), free, prefixes);
+                    return new Result(usage, sums.get().permanent());
                 }
             }
             return new Result(new Usage.Unread("it has too many keys"), new PermanentKeyCounter());

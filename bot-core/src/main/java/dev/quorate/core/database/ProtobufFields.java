@@ -45,10 +45,9 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
     /// Returns all values of a repeated field of strings or bytes.
     static List<ByteBuffer> readRepeated(ByteBuffer message, int field) {
         var values = new ArrayList<ByteBuffer>();
-        parse(
-                message,
-                false,
-                fields -> Optional.ofNullable(fields.pieces.remove(field)).ifPresent(values::add));
+        Consumer<ProtobufFields> takeValue =
+                fields -> Optional.ofNullable(fields.pieces.remove(field)).ifPresent(values::add);
+        parse(message, false, takeValue);
         return values;
     }
 

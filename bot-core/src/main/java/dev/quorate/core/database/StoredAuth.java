@@ -25,21 +25,19 @@ public sealed interface StoredAuth {
     /// Throws for a damaged file as for an unreadable one.
     static StoredAuth read(ByteSource file, String user) throws IOException {
         var bolt = BoltFile.open(file);
-        if (value(bolt, "auth", "authEnabled")
-                .filter(flag -> flag.hasRemaining() && flag.get() == 1)
-                .isEmpty()) {
+        var flag = readValue(bolt, "auth", "authEnabled");
+        if (flag.filter(bytes -> bytes.hasRemaining() && bytes.get() == 1).isEmpty()) {
             return new Disabled();
         }
-        return value(bolt, "authUsers", user)
-                .<StoredAuth>map(stored -> new User(
-                        decodeUtf8(ProtobufFields.of(stored).bytes(2)),
-                        ProtobufFields.readRepeated(stored, 3).stream()
-                                .map(StoredAuth::decodeUtf8)
-                                .anyMatch("root"::equals)))
-                .orElseGet(NoSuchUser::new);
+        return readValue(bolt, "authUsers", user).map(StoredAuth::parseUser).orElseGet(NoSuchUser::new);
     }
 
-    private static Optional<ByteBuffer> value(BoltFile bolt, String bucketName, String key) throws IOException {
+    private static StoredAuth parseUser(ByteBuffer stored) {
+        var roles = ProtobufFields.readRepeated(stored, 3).stream().map(StoredAuth::decodeUtf8);
+        return new User(decodeUtf8(ProtobufFields.of(stored).bytes(2)), roles.anyMatch("root"::equals));
+    }
+
+    private static Optional<ByteBuffer> readValue(BoltFile bolt, String bucketName, String key) throws IOException {
         var entry = bolt.findEntry(bucketName, key);
         return entry.isPresent() ? Optional.of(entry.get().readValue(User.MOST_BYTES)) : Optional.empty();
     }

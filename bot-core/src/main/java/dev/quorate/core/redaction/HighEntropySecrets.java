@@ -35,19 +35,18 @@ final class HighEntropySecrets {
             return null;
         }
         var end = TextScan.skipWhile(text, at, HighEntropySecrets::isValueChar);
-        return end - at >= SHORTEST
-                        && end - at <= LONGEST
-                        && looksRandom(text.substring(at, end), readNameBefore(text, sign))
+        var isCandidate = end - at >= SHORTEST && end - at <= LONGEST;
+        return isCandidate && looksRandom(text.substring(at, end), readNameBefore(text, sign))
                 ? new Span("random", at, TextScan.skipWhile(text, end, c -> c == '='))
                 : null;
     }
 
     private static boolean looksRandom(String value, String name) {
         if (value.chars().allMatch(c -> Character.digit(c, 16) >= 0)) {
-            return !isAllDigits(value)
-                    && (value.length() > MACHINE_ID
-                            ? DIGESTS.stream().noneMatch(name::contains)
-                            : KEYS.stream().anyMatch(name::contains));
+            var isNamedAsSecret = value.length() > MACHINE_ID
+                    ? DIGESTS.stream().noneMatch(name::contains)
+                    : KEYS.stream().anyMatch(name::contains);
+            return isNamedAsSecret && !isAllDigits(value);
         }
         var lower = value.chars().anyMatch(c -> c >= 'a' && c <= 'z');
         var upper = value.chars().anyMatch(c -> c >= 'A' && c <= 'Z');

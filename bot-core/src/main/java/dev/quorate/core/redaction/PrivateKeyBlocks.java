@@ -27,8 +27,8 @@ final class PrivateKeyBlocks {
             return null;
         }
         var end = text.indexOf(PUTTY_END, at);
-        return new Span(
-                "key", at, end < 0 ? text.length() : TextScan.skipWhile(text, end + PUTTY_END.length(), c -> c != '"'));
+        var after = end < 0 ? text.length() : TextScan.skipWhile(text, end + PUTTY_END.length(), c -> c != '"');
+        return new Span("key", at, after);
     }
 
     /// Whether a key begins in this line and does not end in it.

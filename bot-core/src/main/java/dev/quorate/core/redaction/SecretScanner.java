@@ -34,9 +34,9 @@ final class SecretScanner {
     private final SecretPattern[][] atWords;
     private final SecretPattern[][] anywhere;
 
-    private SecretScanner(List<Rule> begins) {
-        atWords = buildTable(begins, true);
-        anywhere = buildTable(begins, false);
+    private SecretScanner(List<Rule> rules) {
+        atWords = buildTable(rules, true);
+        anywhere = buildTable(rules, false);
     }
 
     /// - `with`: the characters that the secret may begin with
@@ -44,10 +44,10 @@ final class SecretScanner {
     private record Rule(String with, boolean isWord, SecretPattern secret) {}
 
     static SecretScanner withEntropy() {
-        var begins = new ArrayList<>(NAMED);
-        begins.add(new Rule(WORD, true, HighEntropySecrets::match));
-        begins.add(new Rule("+/", false, HighEntropySecrets::match));
-        return new SecretScanner(begins);
+        var rules = new ArrayList<>(NAMED);
+        rules.add(new Rule(WORD, true, HighEntropySecrets::match));
+        rules.add(new Rule("+/", false, HighEntropySecrets::match));
+        return new SecretScanner(rules);
     }
 
     /// Returns all classes except the one for values that merely look random.
@@ -102,11 +102,11 @@ final class SecretScanner {
         return null;
     }
 
-    private static SecretPattern[][] buildTable(List<Rule> begins, boolean isWord) {
+    private static SecretPattern[][] buildTable(List<Rule> rules, boolean isWord) {
         var table = new SecretPattern[ASCII][];
         for (var c = 0; c < ASCII; c++) {
             var own = new ArrayList<SecretPattern>();
-            for (var rule : begins) {
+            for (var rule : rules) {
                 if (rule.isWord() == isWord && rule.with().indexOf(c) >= 0) {
                     own.add(rule.secret());
                 }

@@ -113,12 +113,11 @@ public final class RevisionFiles implements RevisionStore {
 
     private static Optional<Sighting> parseLine(String line) {
         var found = LINE.matcher(line);
-        return found.matches()
-                ? Optional.of(new Sighting(
-                        new ClusterId(Long.parseUnsignedLong(found.group(1), 16)),
-                        Long.parseLong(found.group(2)),
-                        Long.parseLong(found.group(3)),
-                        Instant.ofEpochMilli(Long.parseLong(found.group(4)))))
-                : Optional.empty();
+        if (!found.matches()) {
+            return Optional.empty();
+        }
+        var cluster = new ClusterId(Long.parseUnsignedLong(found.group(1), 16));
+        var at = Instant.ofEpochMilli(Long.parseLong(found.group(4)));
+        return Optional.of(new Sighting(cluster, Long.parseLong(found.group(2)), Long.parseLong(found.group(3)), at));
     }
 }

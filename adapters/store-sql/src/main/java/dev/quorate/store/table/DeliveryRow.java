@@ -64,11 +64,8 @@ public record DeliveryRow(
     }
 
     IncomingMessage toIncoming() {
-        return new IncomingMessage(
-                People.Account.of(accountChat, accountId),
-                new Place(room, thread),
-                said,
-                IncomingMessage.Addressing.valueOf(manner.toUpperCase(Locale.ROOT)),
-                Optional.of(id));
+        var account = People.Account.of(accountChat, accountId);
+        var addressing = IncomingMessage.Addressing.valueOf(manner.toUpperCase(Locale.ROOT));
+        return new IncomingMessage(account, new Place(room, thread), said, addressing, Optional.of(id));
     }
 }

@@ -94,12 +94,9 @@ public final class DeliveryTable {
     }
 
     private static boolean setStage(Handle transaction, IncomingMessage incoming, String stage) {
-        return transaction.execute(
-                        "update delivery set stage = ? where chat = ? and id = ?",
-                        stage,
-                        incoming.place().chat(),
-                        incoming.delivery().orElseThrow())
-                == 1;
+        var chat = incoming.place().chat();
+        var id = incoming.delivery().orElseThrow();
+        return transaction.execute("update delivery set stage = ? where chat = ? and id = ?", stage, chat, id) == 1;
     }
 
     public List<IncomingMessage> listPending() {
@@ -118,10 +115,10 @@ public final class DeliveryTable {
             return transaction
                     .createQuery("select * from delivery where stage in ('kept', 'begun') order by number")
                     .map((row, _) -> new StagedRow(DeliveryRow.of(row), row.getString("stage")))
-                    .filter(stagedRow -> isSigned(stagedRow.row()))
-                    .map(stagedRow -> new UnfinishedMessage(
-                            stagedRow.row().toIncoming(),
-                            stagedRow.stage().equals("begun") || stagedRow.row().number() <= before))
+                    .filter(staged -> isSigned(staged.row()))
+                    .map(staged -> new UnfinishedMessage(
+                            staged.row().toIncoming(),
+                            staged.stage().equals("begun") || staged.row().number() <= before))
                     .list();
         });
     }
@@ -134,13 +131,13 @@ public final class DeliveryTable {
     }
 
     private long readLatestStarted() {
-        return signatures.hasKey()
-                ? database.withHandle(
-                        handle -> handle.createQuery("select heard from seal order by position desc limit 1")
-                                .mapTo(Long.class)
-                                .findOne()
-                                .orElse(0L))
-                : 0;
+        if (!signatures.hasKey()) {
+            return 0;
+        }
+        var query = "select heard from seal order by position desc limit 1";
+        return database.withHandle(
+                        handle -> handle.createQuery(query).mapTo(Long.class).findOne())
+                .orElse(0L);
     }
 
     private boolean isValid(DeliveryRow row) {

@@ -68,13 +68,9 @@ public final class OutboxTables {
             """);
         for (var one : outgoing) {
             number++;
-            var row = new Row(
-                    one.place().chat(),
-                    number,
-                    at.toString(),
-                    one.place().room(),
-                    one.place().thread(),
-                    json.write(describeEntry(number), one.notice()));
+            var place = one.place();
+            var body = json.write(describeEntry(number), one.notice());
+            var row = new Row(place.chat(), number, at.toString(), place.room(), place.thread(), body);
             rows.bind("chat", row.chat())
                     .bind("number", row.number())
                     .bind("at", row.at())
@@ -99,11 +95,8 @@ public final class OutboxTables {
                 .bind("time", toEntryNumber(at))
                 .bind("count", count)
                 .execute();
-        return transaction
-                        .createQuery("select last from letter_count where id = 1")
-                        .mapTo(Long.class)
-                        .one()
-                - count;
+        var last = transaction.createQuery("select last from letter_count where id = 1");
+        return last.mapTo(Long.class).one() - count;
     }
 
     static long toEntryNumber(Instant at) {
@@ -124,14 +117,15 @@ public final class OutboxTables {
 
     /// Reads no entry's body.
     public OutboxBacklog countUndelivered(String chat) {
-        return database.withHandle(handle -> handle.select(
-                        "select count(*), min(number), min(at) from letter where chat = ?", chat)
-                .map((row, _) -> new OutboxBacklog(
-                        row.getLong(1),
-                        row.getLong(1) == 0
-                                ? Optional.empty()
-                                : Optional.of(parseTime(row.getLong(2), row.getString(3)))))
-                .one());
+        var query = "select count(*), min(number), min(at) from letter where chat = ?";
+        return database.withHandle(handle ->
+                handle.select(query, chat).map((row, _) -> toBacklog(row)).one());
+    }
+
+    private static OutboxBacklog toBacklog(ResultSet row) throws SQLException {
+        var count = row.getLong(1);
+        return new OutboxBacklog(
+                count, count == 0 ? Optional.empty() : Optional.of(parseTime(row.getLong(2), row.getString(3))));
     }
 
     private OutboxEntry toEntry(ResultSet result) throws SQLException {
@@ -203,13 +197,11 @@ public final class OutboxTables {
         database.useTransaction(transaction -> {
             var entries =
                     transaction.prepareBatch("update letter set mac = :mac where chat = :chat and number = :number");
-            transaction
-                    .createQuery("select * from letter")
-                    .map((row, _) -> Row.of(row))
-                    .forEach(row -> entries.bind("mac", row.sign(signatures))
-                            .bind("chat", row.chat())
-                            .bind("number", row.number())
-                            .add());
+            var rows = transaction.createQuery("select * from letter").map((row, _) -> Row.of(row));
+            rows.forEach(row -> entries.bind("mac", row.sign(signatures))
+                    .bind("chat", row.chat())
+                    .bind("number", row.number())
+                    .add());
             if (entries.size() > 0) {
                 entries.execute();
             }

@@ -52,22 +52,14 @@ public final class RunTables {
                     throw refusalException(entry, "a run is proposed once");
                 }
                 var plan = request.plan();
+                var cluster = plan.ask().cluster().value();
                 insertRun(
-                        transaction,
-                        entry.run(),
-                        plan.ask().cluster().value(),
-                        place,
-                        plan.digest().hex());
+                        transaction, entry.run(), cluster, place, plan.digest().hex());
             } else if (entry.sequence() == 1) {
                 throw refusalException(entry, "a run begins with its proposal");
             }
-            var sealed = insertSealed(
-                    transaction,
-                    entry.run(),
-                    entry.sequence(),
-                    entry.at(),
-                    entry.event().getClass(),
-                    body);
+            var type = entry.event().getClass();
+            var sealed = insertSealed(transaction, entry.run(), entry.sequence(), entry.at(), type, body);
             var told = entry.event() instanceof RunEvent.Closed
                     ? SealTable.addRunHash(transaction, entry.run().value(), sealed)
                     : sealed;
@@ -109,13 +101,8 @@ public final class RunTables {
     public AuditCheckpoint insertSealed(
             Handle transaction, RunId run, long sequence, Instant at, Class<?> event, String body) {
         var kind = CoreTypeIntrospector.kindOf(event);
-        transaction.execute(
-                "insert into run_event (run_id, sequence, at, kind, body) values (?, ?, ?, ?, ?)",
-                run.value(),
-                sequence,
-                at.toString(),
-                kind,
-                body);
+        var insert = "insert into run_event (run_id, sequence, at, kind, body) values (?, ?, ?, ?, ?)";
+        transaction.execute(insert, run.value(), sequence, at.toString(), kind, body);
         return seals.sealEvent(transaction, run.value(), sequence, at.toString(), kind, body, lastDelivery.getAsLong());
     }
 
@@ -152,12 +139,11 @@ public final class RunTables {
             return;
         }
         var heads = seals.readEventChecks(run.value());
-        rows.stream()
-                .filter(row -> !heads.getOrDefault(row.sequence(), _ -> false).test(row))
-                .findFirst()
-                .ifPresent(row -> {
-                    throw new StoreException(EventCodec.describeEvent(run, row.sequence()) + SealTable.FORGED);
-                });
+        for (var row : rows) {
+            if (!heads.getOrDefault(row.sequence(), _ -> false).test(row)) {
+                throw new StoreException(EventCodec.describeEvent(run, row.sequence()) + SealTable.FORGED);
+            }
+        }
     }
 
     public List<RunId> listRuns() {

@@ -32,14 +32,9 @@ public record SealTable(Jdbi database, RowSigner signatures) {
         var position = last.position() + 1;
         var head = SealedEvent.computeHead(position, last.head(), run, sequence, at, kind, body);
         var latest = Math.max(lastDelivery, last.lastDelivery());
-        transaction.execute(
-                "insert into seal (position, run_id, sequence, head, heard, mac) values (?, ?, ?, ?, ?, ?)",
-                position,
-                run,
-                sequence,
-                head,
-                latest,
-                EventSeal.sign(signatures, position, head, latest));
+        var mac = EventSeal.sign(signatures, position, head, latest);
+        var insert = "insert into seal (position, run_id, sequence, head, heard, mac) values (?, ?, ?, ?, ?, ?)";
+        transaction.execute(insert, position, run, sequence, head, latest, mac);
         return new AuditCheckpoint(position, head);
     }
 
@@ -79,13 +74,12 @@ public record SealTable(Jdbi database, RowSigner signatures) {
         return database.inTransaction(transaction -> {
             var page = readPage(transaction, position);
             var rows = transaction.prepareBatch("update seal set mac = :mac where position = :position");
-            page.stream()
-                    .filter(seal -> !seal.isSigned(signatures))
-                    .forEach(seal -> rows.bind(
-                                    "mac",
-                                    EventSeal.sign(signatures, seal.position(), seal.head(), seal.lastDelivery()))
-                            .bind("position", seal.position())
-                            .add());
+            for (var seal : page) {
+                if (!seal.isSigned(signatures)) {
+                    var mac = EventSeal.sign(signatures, seal.position(), seal.head(), seal.lastDelivery());
+                    rows.bind("mac", mac).bind("position", seal.position()).add();
+                }
+            }
             if (rows.size() > 0) {
                 rows.execute();
             }
@@ -144,15 +138,9 @@ public record SealTable(Jdbi database, RowSigner signatures) {
 
     private record LinkedSeal(EventSeal seal, String previous) {
         boolean covers(StoredEvent event) {
-            return seal.head()
-                    .equals(SealedEvent.computeHead(
-                            seal.position(),
-                            previous,
-                            seal.run(),
-                            seal.sequence(),
-                            event.at(),
-                            event.kind(),
-                            event.body()));
+            var head = SealedEvent.computeHead(
+                    seal.position(), previous, seal.run(), seal.sequence(), event.at(), event.kind(), event.body());
+            return seal.head().equals(head);
         }
     }
 

@@ -17,10 +17,8 @@ public enum StoreLabel {
 
     /// Keeps an earlier time: a copy of a backup is as old as that.
     public void add(Handle handle, Instant at) {
-        handle.execute(
-                "insert into memo (chat, name, word) values ('record', ?, ?) on conflict (chat, name) do nothing",
-                name(),
-                at.toString());
+        var insert = "insert into memo (chat, name, word) values ('record', ?, ?) on conflict (chat, name) do nothing";
+        handle.execute(insert, name(), at.toString());
     }
 
     public Optional<Instant> read(Handle handle) {
