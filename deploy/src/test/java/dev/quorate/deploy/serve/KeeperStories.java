@@ -108,7 +108,7 @@ abstract class KeeperStories {
         return (SnapshotFolder) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {SnapshotFolder.class}, (_, method, arguments) -> {
                     try {
-                        return method.getName().equals("room") && disk.isPresent()
+                        return method.getName().equals("space") && disk.isPresent()
                                 ? disk.get()
                                 : method.invoke(real, arguments);
                     } catch (InvocationTargetException e) {

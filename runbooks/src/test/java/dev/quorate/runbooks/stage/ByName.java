@@ -57,7 +57,7 @@ public final class ByName {
     /// A proxy, so that a method that a port gains is checked too.
     private <T> T port(Class<T> type, T real, Map<Address, Address> reached, Map<Address, Address> told) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, given) -> {
-            if (method.getName().equals("reachAs")) {
+            if (method.getName().equals("addAlias")) {
                 return told.put((Address) given[0], (Address) given[1]);
             }
             return given == null ? method.invoke(real) : passed(method, real, given, reached);

@@ -72,7 +72,7 @@ final class FiringAlertStoreTest {
     void alerts_are_kept_in_memory_while_the_disk_is_full() {
         var alerts = alertsIn((Outbox) Proxy.newProxyInstance(
                 Outbox.class.getClassLoader(), new Class<?>[] {Outbox.class}, (_, method, given) -> {
-                    if (method.getName().equals("delivered")) {
+                    if (method.getName().equals("markDelivered")) {
                         throw new AuditRecord.StoreException("the disk is full", new IOException());
                     }
                     return method.invoke(outbox, given);
