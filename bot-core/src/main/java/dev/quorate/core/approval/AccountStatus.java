@@ -9,10 +9,10 @@ import java.util.Optional;
 /// - `doubt`: why its chat does not vouch for it
 /// - `unread`: why the account cannot read the whole plan, as the end of a sentence
 public record AccountStatus(Optional<Person> person, Optional<Refusal> doubt, Optional<String> unread) {
-    /// The standing of an account that was not looked up.
+    /// The status of an account that was not looked up.
     public static final AccountStatus NOBODY = new AccountStatus(Optional.empty(), Optional.empty(), Optional.empty());
 
-    /// Returns the standing of a person against whom there is no objection.
+    /// Returns the status of a person against whom there is no objection.
     public static AccountStatus of(Person person) {
         return new AccountStatus(Optional.of(person), Optional.empty(), Optional.empty());
     }

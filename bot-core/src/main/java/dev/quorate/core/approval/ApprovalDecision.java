@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The policy's decision on a request and its votes. Pure: the same votes and time give the same ruling.
+/// The policy's decision on a request and its votes. Pure: the same votes and time give the same decision.
 public sealed interface ApprovalDecision {
     /// `missing` more people must approve.
     record Waiting(int missing) implements ApprovalDecision {}
@@ -21,7 +21,7 @@ public sealed interface ApprovalDecision {
     /// The vote that was offered does not count, and why.
     record NotCounted(Refusal refusal) implements ApprovalDecision {}
 
-    /// Returns the ruling with one more vote. That vote counts only if Eligibility has no objection.
+    /// Returns the decision with one more vote. That vote counts only if [ApprovalEligibility] has no objection.
     static ApprovalDecision withVote(
             Request request, List<Vote> counted, Vote offered, ConsentFacts facts, Instant now) {
         return ApprovalEligibility.checkVote(request, counted, offered, facts, now)
@@ -33,7 +33,7 @@ public sealed interface ApprovalDecision {
                 });
     }
 
-    /// Returns the ruling on votes that were each accepted when cast. Checks them against the rule again, so that a
+    /// Returns the decision on votes that were each accepted when cast. Checks them against the rule again, so that a
     /// vote read from a damaged record cannot yield a permit.
     static ApprovalDecision of(Request request, List<Vote> votes, Instant now) {
         var denial = Vote.findDenial(votes);

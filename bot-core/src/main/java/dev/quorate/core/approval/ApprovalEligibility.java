@@ -84,14 +84,14 @@ public final class ApprovalEligibility {
                                         request, voterAccounts(counted), yes.person(), yes.account())
                                 .map(why -> VoteRefusals.sharedLogin(request, NOT_COUNTED, why)))
                         .or(() -> checkApprovalWording(request, counted, yes))
-                        .or(() -> explainAbsentAsker(request, facts.asker())
-                                .flatMap(why -> VoteRefusals.askerDoesNotCount(
-                                        request,
-                                        why,
-                                        explainUnknownAsker(
-                                                        request, facts.asker().person())
-                                                .isPresent())));
+                        .or(() -> checkAsker(request, facts.asker()));
         };
+    }
+
+    private static Optional<Refusal> checkAsker(Request request, AccountStatus asker) {
+        var isUnknown = explainUnknownAsker(request, asker.person()).isPresent();
+        return explainAbsentAsker(request, asker)
+                .flatMap(why -> VoteRefusals.askerDoesNotCount(request, why, isUnknown));
     }
 
     private static Optional<Refusal> refuseForFlaw(

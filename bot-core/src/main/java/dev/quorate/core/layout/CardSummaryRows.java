@@ -105,24 +105,17 @@ record CardSummaryRows(Card card) {
     }
 
     private Optional<String> describeReadiness() {
-        return Stream.of(
-                        findRemark(Remark.Kind.READY),
-                        plan().typedRemarks()
-                                .ofKind(Remark.Kind.PROVEN)
-                                .findFirst()
-                                .map(Remark::text))
-                .flatMap(Optional::stream)
-                .reduce((tried, proven) -> tried + " " + proven);
+        var restoreTest = plan().typedRemarks().ofKind(Remark.Kind.PROVEN).findFirst();
+        return Stream.concat(findRemark(Remark.Kind.READY).stream(), restoreTest.map(Remark::text).stream())
+                .reduce((first, second) -> first + " " + second);
     }
 
     private List<CardRow> riskRows() {
+        var after = plan().membersAfter(plan().steps().size());
         return List.of(
                 new CardRow("Risk", Line.of(new PlanRiskText(plan()).describeRisk())),
                 new CardRow("Now", Line.of(CardSymbols.drawMembers(plan().start()))),
-                new CardRow(
-                        "After",
-                        Line.of(CardSymbols.drawMembers(
-                                plan().membersAfter(plan().steps().size())))));
+                new CardRow("After", Line.of(CardSymbols.drawMembers(after))));
     }
 
     private List<CardRow> rowsWhileRunning() {
@@ -169,10 +162,8 @@ record CardSummaryRows(Card card) {
         rows.add(reasonRow(Optional.empty()));
         rows.addAll(voteRows());
         if (card.state() == RunState.EXPIRED || card.state() == RunState.VOID) {
-            rows.add(new CardRow(
-                    "Next",
-                    Line.fromProse(
-                            "For a new plan, say `ask again " + plan().digest().brief() + "`.")));
+            var again = "For a new plan, say `ask again " + plan().digest().brief() + "`.";
+            rows.add(new CardRow("Next", Line.fromProse(again)));
         }
         return rows;
     }
@@ -188,15 +179,13 @@ record CardSummaryRows(Card card) {
                             + (CardButtons.needsReason(card) ? " Give a reason." : "")
                             + (request.rule().typeClusterName() ? " Type the cluster's name." : ""))));
         }
-        return card.state().isOver()
-                        || (card.state() == RunState.RUNNING && card.now().stopping())
-                ? Optional.empty()
-                : Optional.of(new CardRow(
-                        WHO,
-                        Line.of(request.asker() + " and anybody in " + approverGroups()
-                                + (card.state() == RunState.RUNNING || card.state() == RunState.PAUSED
-                                        ? " can stop it."
-                                        : " can decide how it goes on."))));
+        if (card.state().isOver()
+                || (card.state() == RunState.RUNNING && card.now().stopping())) {
+            return Optional.empty();
+        }
+        var goesOn = card.state() == RunState.RUNNING || card.state() == RunState.PAUSED;
+        var power = goesOn ? " can stop it." : " can decide how it goes on.";
+        return Optional.of(new CardRow(WHO, Line.of(request.asker() + " and anybody in " + approverGroups() + power)));
     }
 
     /// From here on an abort does not bring back what the plan gives up.
@@ -210,14 +199,9 @@ record CardSummaryRows(Card card) {
 
     private CardRow reasonRow(Optional<String> cause) {
         var asker = card.request().asker();
-        return new CardRow(
-                WHY,
-                Line.fromProse(cause.map(text -> text + (text.endsWith(".") ? " " : ". "))
-                                .orElse(""))
-                        .and(plan().ask()
-                                .reason()
-                                .map(why -> asker + ": \"" + why + "\"")
-                                .orElse(asker + " gave no reason.")));
+        var lead = cause.map(text -> text + (text.endsWith(".") ? " " : ". ")).orElse("");
+        var reason = plan().ask().reason().map(why -> asker + ": \"" + why + "\"");
+        return new CardRow(WHY, Line.fromProse(lead).and(reason.orElse(asker + " gave no reason.")));
     }
 
     /// Only the numbers of the last observation are stored. Where they are as expected, the plan knows the members'
@@ -261,13 +245,10 @@ record CardSummaryRows(Card card) {
     private static CardRow voteRow(Vote vote) {
         var who = Line.of(vote.person() + " at ");
         return switch (vote) {
-            case Vote.Yes yes ->
-                new CardRow(
-                        "Approved",
-                        who.andTime(yes.at())
-                                .and(yes.reason()
-                                        .map(why -> ": \"" + why + "\"")
-                                        .orElse("")));
+            case Vote.Yes yes -> {
+                var reason = yes.reason().map(why -> ": \"" + why + "\"").orElse("");
+                yield new CardRow("Approved", who.andTime(yes.at()).and(reason));
+            }
             case Vote.No no -> new CardRow("Denied", who.andTime(no.at()).and(": \"" + no.reason() + "\""));
         };
     }

@@ -30,6 +30,14 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
 
     private static final Pattern DOWN = Pattern.compile("(\\S+) is down: ");
 
+    private static final Set<Remark.Kind> KINDS_IN_FACTS = Set.of(
+            Remark.Kind.DENIED,
+            Remark.Kind.MILDER,
+            Remark.Kind.CAUSE,
+            Remark.Kind.PROVEN,
+            Remark.Kind.DEPENDENTS,
+            Remark.Kind.READY);
+
     /// Reserved for `missing`.
     private static final int REST = 250;
 
@@ -62,18 +70,18 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     }
 
     /// The facts are shortened until they take half of the space at most. A detail is shown in full or not at all.
-    public static CardView of(Card card, SizeLimits sizeLimits) {
+    public static CardView of(Card card, SizeLimits limits) {
         var about = new CardSummaryRows(card);
         var status = about.statusLine().truncate(LONGEST_STATUS);
         var facts = shortenToFit(
                 Stream.concat(about.rows().stream(), about.decidersRow().stream())
                         .toList(),
-                sizeLimits);
-        var remaining = sizeLimits.all() - sizeLimits.length().applyAsInt(status) - 1 - sizeLimits.measure(facts);
+                limits);
+        var remaining = limits.all() - limits.length().applyAsInt(status) - 1 - limits.measure(facts);
         var all = buildDetails(card, facts);
-        var shown = countFitting(all, sizeLimits, remaining) == all.size()
+        var shown = countFitting(all, limits, remaining) == all.size()
                 ? all.size()
-                : countFitting(all, sizeLimits, remaining - REST);
+                : countFitting(all, limits, remaining - REST);
         return new CardView(
                 title(card),
                 status,
@@ -142,11 +150,11 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
                 card.state() == RunState.WAITING ? CardHeadline.capitalize(title) : CardHeadline.of(card));
     }
 
-    private static List<CardRow> shortenToFit(List<CardRow> facts, SizeLimits sizeLimits) {
+    private static List<CardRow> shortenToFit(List<CardRow> facts, SizeLimits limits) {
         for (var most = LONGEST_FACT; ; most = most * 3 / 4) {
             var each = most;
             var cut = facts.stream().map(row -> row.truncate(each)).toList();
-            if (sizeLimits.measure(cut) <= sizeLimits.all() / 2 || most <= SHORTEST_FACT) {
+            if (limits.measure(cut) <= limits.all() / 2 || most <= SHORTEST_FACT) {
                 return cut;
             }
         }
@@ -199,14 +207,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     /// Whether a fact shows this remark in full. One that was cut there is repeated below.
     private static boolean isShownInFacts(List<CardRow> facts, Remark remark) {
         var words = Line.fromProse(remark.words()).toPlainText();
-        return Set.of(
-                                Remark.Kind.DENIED,
-                                Remark.Kind.MILDER,
-                                Remark.Kind.CAUSE,
-                                Remark.Kind.PROVEN,
-                                Remark.Kind.DEPENDENTS,
-                                Remark.Kind.READY)
-                        .contains(remark.kind())
+        return KINDS_IN_FACTS.contains(remark.kind())
                 && facts.stream().anyMatch(row -> row.toLine().toPlainText().contains(words));
     }
 
@@ -216,14 +217,14 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     }
 
     /// Returns how many of the leading details fit.
-    private static int countFitting(List<DetailRow> details, SizeLimits sizeLimits, int remaining) {
+    private static int countFitting(List<DetailRow> details, SizeLimits limits, int remaining) {
         var left = remaining;
         var steps = 0;
         for (var at = 0; at < details.size(); at++) {
-            var taken = sizeLimits.length().applyAsInt(details.get(at).row().toLine());
+            var taken = limits.length().applyAsInt(details.get(at).row().toLine());
             left -= taken + 1;
             steps += details.get(at).steps().size();
-            if (left < 0 || taken > sizeLimits.line() || steps > MOST_STEPS) {
+            if (left < 0 || taken > limits.line() || steps > MOST_STEPS) {
                 return at;
             }
         }
@@ -241,13 +242,11 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         if (notes > 0) {
             what.add(Amounts.count(notes, "note"));
         }
+        var isWaiting = card.state() == RunState.WAITING;
         return Line.bold(String.join(" and ", what) + Amounts.plural(steps.size() + notes, " is", " are")
                         + " not shown here. ")
                 .and("The whole plan is in ")
                 .andCode(FullPlanLayout.fileName(card))
-                .and(
-                        card.state() == RunState.WAITING
-                                ? " in the thread of this card: read it before you approve."
-                                : ".");
+                .and(isWaiting ? " in the thread of this card: read it before you approve." : ".");
     }
 }

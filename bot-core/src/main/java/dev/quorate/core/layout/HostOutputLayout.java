@@ -32,11 +32,9 @@ public final class HostOutputLayout {
     /// Returns the one message that is edited while the step runs. `last` holds the latest lines, at least as many as
     /// the message shows; `total` counts all lines received.
     public static MessageLayout liveMessage(
-            Notice.HostLines about, List<String> last, long total, MessageSizeLimits sizeLimits) {
+            Notice.HostLines about, List<String> last, long total, MessageSizeLimits limits) {
         var shown = takeLast(
-                last.stream().map(HostOutputLayout::withGutter).toList(),
-                LIVE,
-                Math.min(LIVE_ROOM, sizeLimits.output()));
+                last.stream().map(HostOutputLayout::withGutter).toList(), LIVE, Math.min(LIVE_ROOM, limits.output()));
         var omitted = Math.max(0, total - shown.size());
         var heading = heading(about) + ": the last " + shown.size() + " of " + total + " lines"
                 + (omitted > 0 ? "; all of them come as a file when the step ends" : "") + ".";
@@ -44,16 +42,15 @@ public final class HostOutputLayout {
     }
 
     /// Returns the final message of a step: the errors, the last lines, and a file with every line.
-    public static MessageLayout excerpt(Notice.HostLines about, List<String> all, MessageSizeLimits sizeLimits) {
-        var messageLayout = excerpt(about, all, all.size(), sizeLimits);
-        return new MessageLayout(
-                messageLayout.lines(), messageLayout.columns(), true, Optional.of(logFile(about, all)));
+    public static MessageLayout excerpt(Notice.HostLines about, List<String> all, MessageSizeLimits limits) {
+        var layout = excerpt(about, all, all.size(), limits);
+        return new MessageLayout(layout.lines(), layout.columns(), true, Optional.of(logFile(about, all)));
     }
 
     /// Returns the excerpt for a file that is sent separately. `some` holds the first and the last of `total` lines,
     /// and errors in between.
     public static MessageLayout excerpt(
-            Notice.HostLines about, List<String> some, long total, MessageSizeLimits sizeLimits) {
+            Notice.HostLines about, List<String> some, long total, MessageSizeLimits limits) {
         var shown = new ArrayList<>(gapMarkers(some));
         var errors =
                 groupSimilar(some.stream().filter(HostOutputLayout::isError).toList());
@@ -63,11 +60,11 @@ public final class HostOutputLayout {
                         .toList())
                 .reversed();
         var hasErrors = !errors.isEmpty();
-        shown.addAll(takeLast(others, TAIL, sizeLimits.output()));
+        shown.addAll(takeLast(others, TAIL, limits.output()));
         var heading = heading(about) + ": " + Amounts.count(total, "line") + ", all in the file "
                 + fileName(about) + "."
                 + (hasErrors ? " Errors first:" : total > shown.size() ? " The last ones:" : "");
-        return MessageLayout.ofHostOutput(heading(heading), takeFitting(shown, sizeLimits.output()), Optional.empty());
+        return MessageLayout.ofHostOutput(heading(heading), takeFitting(shown, limits.output()), Optional.empty());
     }
 
     /// The first line of each kind stands for all of them.

@@ -98,10 +98,8 @@ public record Line(List<Span> spans) {
                     : new String[] {span.text()};
             for (var at = 0; at < parts.length; at++) {
                 if (!parts[at].isEmpty()) {
-                    parted.add(
-                            at % 2 == 1
-                                    ? new Span(parts[at], style, second)
-                                    : new Span(parts[at], span.style(), span.second()));
+                    var isMatch = at % 2 == 1;
+                    parted.add(new Span(parts[at], isMatch ? style : span.style(), isMatch ? second : span.second()));
                 }
             }
         }

@@ -36,14 +36,8 @@ public record MessageLayout(
     }
 
     public MessageLayout withMentions(List<String> accounts) {
-        return new MessageLayout(
-                lines,
-                columns,
-                isHostOutput,
-                file,
-                accounts.stream().distinct().limit(MOST_CALLS).toList(),
-                buttons,
-                link);
+        var called = accounts.stream().distinct().limit(MOST_CALLS).toList();
+        return new MessageLayout(lines, columns, isHostOutput, file, called, buttons, link);
     }
 
     public MessageLayout withLink(Link to) {
@@ -54,7 +48,7 @@ public record MessageLayout(
         return new MessageLayout(lines, columns, isHostOutput, file, calls, CommandButton.forCommands(commands), link);
     }
 
-    /// Returns the sheet with the time before its first line.
+    /// Returns the message with the time before its first line.
     public MessageLayout withTimePrefix(Instant time) {
         var timed = new ArrayList<>(lines);
         timed.set(0, Line.of("").andTime(time).and(" ").and(lines.getFirst()));

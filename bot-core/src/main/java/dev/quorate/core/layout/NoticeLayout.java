@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +18,7 @@ public final class NoticeLayout {
     private NoticeLayout() {}
 
     /// Lays out a notice. A card becomes a single line here, because each chat has its own card layout.
-    public static MessageLayout of(Notice notice, MessageSizeLimits sizeLimits) {
+    public static MessageLayout of(Notice notice, MessageSizeLimits limits) {
         return switch (notice) {
             case Notice.CardShown(var card) -> MessageLayout.of(List.of(Line.bold(CardHeadline.of(card))));
             case Notice.PlanPreviewed(var card) ->
@@ -27,71 +28,65 @@ public final class NoticeLayout {
                         false,
                         Optional.of(FullPlanLayout.toAttachment(card)));
             case Notice.Offered(var text, var commands) ->
-                layOutText("", text, sizeLimits).withButtons(commands);
+                layOutText("", text, limits).withButtons(commands);
             case Notice.AlreadyAsked(var card) ->
-                layOutText("Asked before", notice.text(), sizeLimits)
+                layOutText("Asked before", notice.text(), limits)
                         .withButtons(List.of("brief " + card.plan().digest().brief()));
-            case Notice.Timed(var answer, var times) -> of(answer, sizeLimits).withTimes(times, sizeLimits.line());
+            case Notice.Timed(var answer, var times) -> of(answer, limits).withTimes(times, limits.line());
             case Notice.Refused refused
             when !refused.commands().isEmpty()
-                    || isProseWithCommands(refused.refusal().remedy()) -> ReportLayout.of(refused, sizeLimits);
+                    || isProseWithCommands(refused.refusal().remedy()) -> ReportLayout.of(refused, limits);
             // Commands to type must never be cut.
             case Notice.Refused(var refusal, _, _)
-            when refusal.instead().contains("\n") ->
-                layOutColumns(
-                        List.of(Line.bold("Not done: ")
-                                .andWithBackticks(refusal.what() + " " + refusal.why())
-                                .truncate(sizeLimits.line() / 2)),
-                        refusal.instead()
-                                .lines()
-                                .flatMap(line -> Stream.of(line.split("`\\.?", 0)))
-                                .map(Line::of)
-                                .toList(),
-                        sizeLimits);
+            when refusal.instead().contains("\n") -> layOutCommands(refusal, limits);
             case Notice.Refused(var refusal, _, _) ->
                 layOutLines(
                         List.of(
                                 Line.bold("Not done: ").andWithBackticks(refusal.what()),
                                 Line.of("").andWithBackticks(refusal.why()),
                                 Line.of("").andWithBackticks(refusal.instead())),
-                        sizeLimits);
-            case Notice.VoteCast vote -> layOutLines(List.of(voteLine(vote)), sizeLimits);
-            case Notice.RunChanged run ->
-                layOutLines(
-                                run.text()
-                                        .lines()
-                                        .map(line -> withStateHeading(line, run.state()))
-                                        .toList(),
-                                sizeLimits)
-                        .withButtons(
-                                run.state() == RunState.EXPIRED || run.state() == RunState.VOID
-                                        ? List.of("ask again " + run.plan())
-                                        : List.of());
-            case Notice.StepChanged step -> layOutLines(List.of(stepLine(step)), sizeLimits);
-            case Notice.HostLines output -> HostOutputLayout.excerpt(output, output.lines(), sizeLimits);
-            case Notice.Abridged(var whole, _) -> of(whole, sizeLimits);
-            case Notice.HostSpill spill -> of(spill.toHostLines(), sizeLimits);
-            case Notice.HealthSeen seen -> layOutHealth(seen, sizeLimits);
+                        limits);
+            case Notice.VoteCast vote -> layOutLines(List.of(voteLine(vote)), limits);
+            case Notice.RunChanged run -> layOutRun(run, limits);
+            case Notice.StepChanged step -> layOutLines(List.of(stepLine(step)), limits);
+            case Notice.HostLines output -> HostOutputLayout.excerpt(output, output.lines(), limits);
+            case Notice.Abridged(var whole, _) -> of(whole, limits);
+            case Notice.HostSpill spill -> of(spill.toHostLines(), limits);
+            case Notice.HealthSeen seen -> layOutHealth(seen, limits);
             case Notice.Incident incident ->
-                ReportLayout.inOneMessage(incident.report(), sizeLimits).withMentions(incident.calls());
-            case Notice.Reported reported -> ReportLayout.of(reported.report(), sizeLimits);
-            case Notice.Answered(var text, _) -> layOutText("", text, sizeLimits);
+                ReportLayout.inOneMessage(incident.report(), limits).withMentions(incident.calls());
+            case Notice.Reported reported -> ReportLayout.of(reported.report(), limits);
+            case Notice.Answered(var text, _) -> layOutText("", text, limits);
             case Notice.Broken(_, var text) ->
-                layOutLines(List.of(Line.bold("Error: ").andWithBackticks(text)), sizeLimits);
+                layOutLines(List.of(Line.bold("Error: ").andWithBackticks(text)), limits);
         };
     }
 
     /// Leads to the card instead of repeating its buttons. People decide where they can read the steps, and only the
     /// card loses its buttons when the plan is over.
-    public static MessageLayout linkToCard(Notice.AlreadyAsked asked, String url, MessageSizeLimits sizeLimits) {
+    public static MessageLayout linkToCard(Notice.AlreadyAsked asked, String url, MessageSizeLimits limits) {
         var plan = asked.card().request().plan().digest().brief();
-        return of(asked, sizeLimits).withButtons(List.of()).withLink(new MessageLayout.Link("Go to plan " + plan, url));
+        return of(asked, limits).withButtons(List.of()).withLink(new MessageLayout.Link("Go to plan " + plan, url));
+    }
+
+    private static MessageLayout layOutCommands(Refusal refusal, MessageSizeLimits limits) {
+        var head = Line.bold("Not done: ").andWithBackticks(refusal.what() + " " + refusal.why());
+        var parts = refusal.instead().lines().flatMap(line -> Stream.of(line.split("`\\.?", 0)));
+        return layOutColumns(
+                List.of(head.truncate(limits.line() / 2)), parts.map(Line::of).toList(), limits);
+    }
+
+    private static MessageLayout layOutRun(Notice.RunChanged run, MessageSizeLimits limits) {
+        var lines = run.text().lines().map(line -> withStateHeading(line, run.state()));
+        var isStale = run.state() == RunState.EXPIRED || run.state() == RunState.VOID;
+        return layOutLines(lines.toList(), limits)
+                .withButtons(isStale ? List.of("ask again " + run.plan()) : List.of());
     }
 
     /// Drops the prefix `health: ` that the core adds, because the heading already says it.
-    private static MessageLayout layOutHealth(Notice.HealthSeen seen, MessageSizeLimits sizeLimits) {
+    private static MessageLayout layOutHealth(Notice.HealthSeen seen, MessageSizeLimits limits) {
         var text = seen.text().startsWith("health: ") ? seen.text().substring("health: ".length()) : seen.text();
-        return layOutText(seen.healthy() ? "All voters are healthy" : "Health is not good", text, sizeLimits);
+        return layOutText(seen.healthy() ? "All voters are healthy" : "Health is not good", text, limits);
     }
 
     private static Line voteLine(Notice.VoteCast vote) {
@@ -133,13 +128,13 @@ public final class NoticeLayout {
     }
 
     /// What is cut may be what somebody has to do, so all of it follows as a file.
-    private static MessageLayout layOutLines(List<Line> lines, MessageSizeLimits sizeLimits) {
+    private static MessageLayout layOutLines(List<Line> lines, MessageSizeLimits limits) {
         var kept = lines.stream()
                 .limit(MOST_LINES)
-                .map(line -> line.truncate(sizeLimits.line()))
+                .map(line -> line.truncate(limits.line()))
                 .toList();
-        return new MessageLayout(
-                kept, List.of(), false, kept.equals(lines) ? Optional.empty() : Optional.of(asAttachment(lines)));
+        var file = kept.equals(lines) ? Optional.<TextAttachment>empty() : Optional.of(asAttachment(lines));
+        return new MessageLayout(kept, List.of(), false, file);
     }
 
     private static TextAttachment asAttachment(List<Line> lines) {
@@ -150,22 +145,22 @@ public final class NoticeLayout {
     }
 
     /// A multi-line answer keeps its columns. An answer too long for a message is also sent as a file.
-    private static MessageLayout layOutText(String heading, String text, MessageSizeLimits sizeLimits) {
+    private static MessageLayout layOutText(String heading, String text, MessageSizeLimits limits) {
         var lines = Arrays.stream(text.split("\n", -1)).map(Line::of).toList();
-        if (lines.size() == 1 && lines.getFirst().length() < sizeLimits.line()) {
+        if (lines.size() == 1 && lines.getFirst().length() < limits.line()) {
             var line = (heading.isEmpty() ? Line.of("") : Line.bold(heading + ": ")).andWithBackticks(text);
-            return layOutLines(List.of(line.length() == 0 ? Line.of("(nothing)") : line), sizeLimits);
+            return layOutLines(List.of(line.length() == 0 ? Line.of("(nothing)") : line), limits);
         }
         var head = heading.isEmpty() ? List.<Line>of() : List.of(Line.bold(heading + "."));
-        return layOutColumns(head, lines, sizeLimits);
+        return layOutColumns(head, lines, limits);
     }
 
-    private static MessageLayout layOutColumns(List<Line> head, List<Line> lines, MessageSizeLimits sizeLimits) {
-        var remaining = sizeLimits.message() - Line.countCharacters(head) - 200;
+    private static MessageLayout layOutColumns(List<Line> head, List<Line> lines, MessageSizeLimits limits) {
+        var remaining = limits.message() - Line.countCharacters(head) - 200;
         var kept = new ArrayList<Line>();
         for (var line : lines) {
             remaining -= line.length() + 1;
-            if (remaining < 0 || line.length() > sizeLimits.line()) {
+            if (remaining < 0 || line.length() > limits.line()) {
                 break;
             }
             kept.add(line);

@@ -52,18 +52,15 @@ public record PhaseRows(Card card) {
     CardRow rowOf(PlanPhase phase) {
         var entries = groupSteps(phase);
         var status = entries.getFirst().status();
-        var isAlike = entries.stream().allMatch(stepGroup -> stepGroup.status() == status)
+        var isAlike = entries.stream().allMatch(group -> group.status() == status)
                 && (status == StepStatus.DONE || status == StepStatus.NOT_RUN || status == StepStatus.UNDONE);
         var label = !isAlike
                 ? phase.title()
                 : status == StepStatus.DONE
                         ? CardSymbols.DONE + " " + phase.title()
                         : phase.title() + " (" + status.words + ")";
-        return new CardRow(
-                label,
-                entries.stream()
-                        .map(stepGroup -> formatGroup(phase, stepGroup, !isAlike))
-                        .toList());
+        var parts = entries.stream().map(group -> formatGroup(phase, group, !isAlike));
+        return new CardRow(label, parts.toList());
     }
 
     private List<StepGroup> groupSteps(PlanPhase phase) {
@@ -71,34 +68,28 @@ public record PhaseRows(Card card) {
         var entries = new ArrayList<StepGroup>();
         for (var number = phase.first(); number <= phase.last(); number++) {
             var label = StepLabel.of(plan, number);
-            var stepGroup = new StepGroup(
-                    number,
-                    number,
-                    label.words(),
-                    label.host().stream().toList(),
-                    isIrreversible(number),
-                    statusOfStep(number));
-            entries.add(
-                    !entries.isEmpty() && entries.getLast().canMergeWith(stepGroup)
-                            ? entries.removeLast().merge(stepGroup)
-                            : stepGroup);
+            var hosts = label.host().stream().toList();
+            var group =
+                    new StepGroup(number, number, label.words(), hosts, isIrreversible(number), statusOfStep(number));
+            var merges = !entries.isEmpty() && entries.getLast().canMergeWith(group);
+            entries.add(merges ? entries.removeLast().merge(group) : group);
         }
         return entries;
     }
 
-    private Line formatGroup(PlanPhase phase, StepGroup stepGroup, boolean withStatus) {
-        var isSaid = stepGroup.hosts().isEmpty() || phase.host().isPresent() || worksOnOneHost();
-        var line = Line.of(stepGroup.first() + (stepGroup.last() > stepGroup.first() ? "-" + stepGroup.last() : "")
-                + " " + stepGroup.words() + (isSaid ? "" : " on " + Amounts.list(stepGroup.hosts())));
-        if (stepGroup.isFinal()) {
+    private Line formatGroup(PlanPhase phase, StepGroup group, boolean withStatus) {
+        var isSaid = group.hosts().isEmpty() || phase.host().isPresent() || worksOnOneHost();
+        var line = Line.of(group.first() + (group.last() > group.first() ? "-" + group.last() : "") + " "
+                + group.words() + (isSaid ? "" : " on " + Amounts.list(group.hosts())));
+        if (group.isFinal()) {
             line = line.and(" ").andBold("(no way back)");
         }
-        if (!withStatus || stepGroup.status() == StepStatus.PENDING) {
+        if (!withStatus || group.status() == StepStatus.PENDING) {
             return line;
         }
-        return stepGroup.status() == StepStatus.DONE
+        return group.status() == StepStatus.DONE
                 ? line.and(" " + CardSymbols.DONE)
-                : line.and(" ").andBold("(" + stepGroup.status().words + ")");
+                : line.and(" ").andBold("(" + group.status().words + ")");
     }
 
     /// The title of such a plan names the host.

@@ -53,18 +53,18 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
         var labels = IntStream.rangeClosed(1, plan.steps().size())
                 .mapToObj(number -> StepLabel.of(plan, number))
                 .toList();
-        var aims = assignGoals(labels);
-        markRestarts(plan, aims);
-        markUploads(aims);
+        var goals = assignGoals(labels);
+        markRestarts(plan, goals);
+        markUploads(goals);
         var phases = new ArrayList<PlanPhase>();
         var from = 0;
-        for (var to = 1; to <= aims.size(); to++) {
-            if (to == aims.size() || !aims.get(to).equals(aims.get(from))) {
-                var stepGoal = aims.get(from);
-                var host = stepGoal.purpose() == Purpose.VERIFY
+        for (var to = 1; to <= goals.size(); to++) {
+            if (to == goals.size() || !goals.get(to).equals(goals.get(from))) {
+                var goal = goals.get(from);
+                var host = goal.purpose() == Purpose.VERIFY
                         ? Optional.<String>empty()
                         : findSingleHost(labels.subList(from, to));
-                phases.add(new PlanPhase(nameOf(plan, stepGoal), host, from + 1, to));
+                phases.add(new PlanPhase(nameOf(plan, goal), host, from + 1, to));
                 from = to;
             }
         }
@@ -85,48 +85,43 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
     }
 
     /// The restart of a running member is one phase, from the move of the lead until it has caught up.
-    private static void markRestarts(Plan plan, List<StepGoal> aims) {
+    private static void markRestarts(Plan plan, List<StepGoal> goals) {
         var steps = plan.steps();
         for (var stop = 0; stop < steps.size(); stop++) {
             if (steps.get(stop).before() instanceof RestartCheck.ComesBack check) {
                 var at = stop > 0 && steps.get(stop - 1).action().change() instanceof Change.MoveLeader
                         ? stop - 1
                         : stop;
+                var restart =
+                        new StepGoal(Purpose.RESTART, Optional.of(check.host().value()));
                 do {
-                    aims.set(
-                            at,
-                            new StepGoal(
-                                    Purpose.RESTART, Optional.of(check.host().value())));
+                    goals.set(at, restart);
                 } while (!(steps.get(at++).after() instanceof RestartCheck.Steady));
                 if (at < steps.size() && steps.get(at).after() instanceof RestartCheck.DependentsRun) {
-                    aims.set(at, aims.get(stop));
+                    goals.set(at, goals.get(stop));
                 }
             }
         }
     }
 
     /// A cluster that serves gets the snapshot before it is stopped.
-    private static void markUploads(List<StepGoal> aims) {
-        aims.subList(0, Math.max(0, aims.indexOf(new StepGoal(Purpose.STOP))))
-                .replaceAll(
-                        stepGoal -> stepGoal.purpose() == Purpose.RESTORE ? new StepGoal(Purpose.UPLOAD) : stepGoal);
+    private static void markUploads(List<StepGoal> goals) {
+        goals.subList(0, Math.max(0, goals.indexOf(new StepGoal(Purpose.STOP))))
+                .replaceAll(goal -> goal.purpose() == Purpose.RESTORE ? new StepGoal(Purpose.UPLOAD) : goal);
     }
 
     private static List<StepGoal> assignGoals(List<StepLabel> labels) {
-        var aims = new ArrayList<StepGoal>();
+        var goals = new ArrayList<StepGoal>();
         var verifying = findVerificationStart(labels);
         for (var at = 0; at < labels.size(); at++) {
             var next = labels.stream()
                     .skip(at)
                     .filter(label -> label.part().namesPhase())
                     .findFirst();
-            aims.add(
-                    at >= verifying
-                            ? new StepGoal(Purpose.VERIFY)
-                            : chooseGoal(
-                                    labels.get(at), at == 0 ? Optional.empty() : Optional.of(aims.getLast()), next));
+            var before = at == 0 ? Optional.<StepGoal>empty() : Optional.of(goals.getLast());
+            goals.add(at >= verifying ? new StepGoal(Purpose.VERIFY) : chooseGoal(labels.get(at), before, next));
         }
-        return aims;
+        return goals;
     }
 
     /// Returns the index of the first read-only step after the last step that changes a member.
@@ -143,14 +138,14 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
         return from;
     }
 
-    /// `now` is the aim of the step before. `next` is the first step from here on that names a phase.
+    /// `now` is the goal of the step before. `next` is the first step from here on that names a phase.
     private static StepGoal chooseGoal(StepLabel step, Optional<StepGoal> now, Optional<StepLabel> next) {
         var served = next.filter(later -> later.host().equals(step.host()))
                 .filter(later -> later.part() != StepRole.BACK_UP
                         && later.part() != StepRole.RESTORE
                         && later.part() != StepRole.RENEW)
                 .map(later -> chooseGoal(later, Optional.empty(), Optional.empty()));
-        var going = now.filter(stepGoal -> stepGoal.host().equals(step.host()));
+        var going = now.filter(goal -> goal.host().equals(step.host()));
         return switch (step.part()) {
             case BACK_UP -> new StepGoal(Purpose.BACK_UP);
             case COMPACT -> new StepGoal(Purpose.COMPACT);
@@ -182,10 +177,9 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
         return hosts.size() == 1 ? Optional.of(hosts.getFirst()) : Optional.empty();
     }
 
-    private static String nameOf(Plan plan, StepGoal stepGoal) {
+    private static String nameOf(Plan plan, StepGoal goal) {
         var wasMember = plan.start().seats().stream()
-                .anyMatch(seat ->
-                        stepGoal.host().equals(Optional.of(seat.peerUrl().host())));
-        return stepGoal.purpose() == Purpose.JOIN && wasMember ? "Rejoin" : stepGoal.purpose().words;
+                .anyMatch(seat -> goal.host().equals(Optional.of(seat.peerUrl().host())));
+        return goal.purpose() == Purpose.JOIN && wasMember ? "Rejoin" : goal.purpose().words;
     }
 }

@@ -31,12 +31,10 @@ record PlanRiskText(Plan plan) {
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
     Optional<String> describeLoss(String verb) {
         if (plan.makesItAnew() && plan.survivor().isEmpty()) {
-            return Optional.of(
-                    "All writes since the snapshot" + describeSnapshotAge() + " and any v2 data " + verb + " lost."
-                            + plan.typedRemarks()
-                                    .wordsOfKind(Remark.Kind.REVISIONS)
-                                    .map(" "::concat)
-                                    .collect(Collectors.joining()));
+            var revisions =
+                    plan.typedRemarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
+            return Optional.of("All writes since the snapshot" + describeSnapshotAge() + " and any v2 data " + verb
+                    + " lost." + revisions.collect(Collectors.joining()));
         }
         return plan.survivor()
                 .map(host -> describeRecoveryLoss(host.value(), verb))
@@ -129,10 +127,8 @@ record PlanRiskText(Plan plan) {
 
     private Optional<String> describeDataSafety() {
         if (describeLoss("").isEmpty()) {
-            return Optional.of(
-                    plan.actionsOfType(Action.Compact.class).findAny().isPresent()
-                            ? "Every key keeps its value."
-                            : "The cluster keeps its data.");
+            var compacts = plan.actionsOfType(Action.Compact.class).findAny().isPresent();
+            return Optional.of(compacts ? "Every key keeps its value." : "The cluster keeps its data.");
         }
         if (plan.risk() != Risk.DISASTER || !plan.start().quorum().holds()) {
             return Optional.empty();

@@ -13,26 +13,26 @@ final class ReportLayout {
     private ReportLayout() {}
 
     /// Lays out a refusal like a diagnosis, with a button for its cure.
-    static MessageLayout of(Notice.Refused refused, MessageSizeLimits sizeLimits) {
+    static MessageLayout of(Notice.Refused refused, MessageSizeLimits limits) {
         var refusal = refused.refusal();
         var rows = Stream.concat(
                 Stream.of(Report.Row.headline(refusal.what()), Report.Row.text(refusal.why())),
                 refusal.instead().lines().map(Report.Row::text));
-        return of(Report.of(rows.toList()).offering(refused.commands()), sizeLimits);
+        return of(Report.of(rows.toList()).offering(refused.commands()), limits);
     }
 
     /// For a message that is edited later, and so can have no file.
-    static MessageLayout inOneMessage(Report report, MessageSizeLimits sizeLimits) {
-        var messageLayout = of(report, sizeLimits);
-        if (messageLayout.file().isEmpty()) {
-            return messageLayout;
+    static MessageLayout inOneMessage(Report report, MessageSizeLimits limits) {
+        var layout = of(report, limits);
+        if (layout.file().isEmpty()) {
+            return layout;
         }
-        var lines = new ArrayList<>(messageLayout.lines());
+        var lines = new ArrayList<>(layout.lines());
         lines.set(lines.size() - 1, Line.of("").andWithBackticks("Say `diagnose` for the rest."));
-        return new MessageLayout(lines, messageLayout.columns(), false, Optional.empty()).withButtons(report.buttons());
+        return new MessageLayout(lines, layout.columns(), false, Optional.empty()).withButtons(report.buttons());
     }
 
-    static MessageLayout of(Report report, MessageSizeLimits sizeLimits) {
+    static MessageLayout of(Report report, MessageSizeLimits limits) {
         var rows = report.rows();
         var prose = rows.size();
         while (prose > 1 && rows.get(prose - 1).style() == Report.Style.COLUMNS) {
@@ -40,13 +40,13 @@ final class ReportLayout {
         }
         var lines = new ArrayList<Line>();
         var columns = new ArrayList<Line>();
-        var remaining = sizeLimits.message() - 200;
+        var remaining = limits.message() - 200;
         for (var at = 0; at < rows.size(); at++) {
             var line =
                     at < prose ? styleRow(rows.get(at)) : Line.of(rows.get(at).text());
             remaining -= line.length() + 1;
             // Half a command is another command, and the lines after a missing one may depend on it.
-            if (remaining < 0 || line.length() > sizeLimits.line()) {
+            if (remaining < 0 || line.length() > limits.line()) {
                 lines.add(Line.of("The whole answer is in the attached file."));
                 return new MessageLayout(lines, columns, false, Optional.of(asAttachment(report)))
                         .withButtons(report.buttons());

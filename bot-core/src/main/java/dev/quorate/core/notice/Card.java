@@ -69,6 +69,7 @@ public record Card(
 
     public static Card of(RunProgress progress, Url via) {
         var request = progress.request();
+        var abort = progress.choices().contains("abort") ? HaltedRunText.describeAbort(progress) : "";
         return new Card(
                 progress.run(),
                 request,
@@ -80,11 +81,6 @@ public record Card(
                 progress.updated(),
                 Duration.between(request.plan().observedAt(), request.posted()),
                 via,
-                new Now(
-                        Optional.of(progress.quorum()),
-                        progress.stopAsked(),
-                        progress.choices().contains("abort")
-                                ? HaltedRunText.describeAbort(progress).strip()
-                                : ""));
+                new Now(Optional.of(progress.quorum()), progress.stopAsked(), abort.strip()));
     }
 }

@@ -34,6 +34,8 @@ public final class CompletedRunText {
         var quorum = verified.isEmpty() || verified.getLast().seen().isSplit()
                 ? ""
                 : " Now " + verified.getLast().quorum().words() + ".";
+        var again = " For the plan that you asked for, say `ask again "
+                + progress.digest().brief() + "`.";
         return Sentences.joinLines(
                 plan.title() + ", in "
                         + Amounts.duration(Duration.between(progress.permitted(), now)) + "."
@@ -45,10 +47,7 @@ public final class CompletedRunText {
                         + listFollowUps(plan)
                         + adviseEndpointUpdate(plan)
                         + warnBeforeUpgrade(plan)
-                        + (plan.onlyClears()
-                                ? " For the plan that you asked for, say `ask again "
-                                        + progress.digest().brief() + "`."
-                                : ""));
+                        + (plan.onlyClears() ? again : ""));
     }
 
     private static String listFollowUps(Plan plan) {

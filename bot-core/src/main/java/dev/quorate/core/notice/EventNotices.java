@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.notice.Notice.StepState;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.AuditCheckpoint;
@@ -21,8 +22,8 @@ import java.util.Optional;
 public final class EventNotices {
     private EventNotices() {}
 
-    /// `now` and `sealed` are the progress and the record's checkpoint after the event. `via` is the endpoint that the
-    /// listed commands point at.
+    /// `now` and `checkpoint` are the progress and the record's checkpoint after the event. `via` is the endpoint that
+    /// the listed commands point at.
     public static List<Notice> of(RunEvent event, RunProgress now, Url via, AuditCheckpoint checkpoint) {
         var notices = new ArrayList<>(threadNotices(event, now, checkpoint));
         if (!isHostOutput(event) && !(event instanceof RunEvent.VoteRefused)) {
@@ -41,87 +42,77 @@ public final class EventNotices {
             case RunEvent.VoteLapsed(var person, _, var why) ->
                 List.of(new Notice.VoteCast(
                         now.run(), shortDigest(now), person, false, why + " The plan waits for another vote."));
-            case RunEvent.Permitted(var by) ->
-                List.of(runNotice(now, "running: approved by " + String.join(", ", by) + "."));
-            case RunEvent.Intended(var mark) ->
-                List.of(stepNotice(now, mark, Notice.StepState.STARTED, stepTitle(now, mark)));
+            case RunEvent.Permitted(var by) -> runNotice(now, "running: approved by " + String.join(", ", by) + ".");
+            case RunEvent.Intended(var mark) -> stepNotice(now, mark, StepState.STARTED, stepTitle(now, mark));
             case RunEvent.Acted(var mark, var notes) ->
-                notes.isEmpty()
-                        ? List.of()
-                        : List.of(stepNotice(now, mark, Notice.StepState.ACTED, String.join("; ", notes)));
+                notes.isEmpty() ? List.of() : stepNotice(now, mark, StepState.ACTED, String.join("; ", notes));
             // The card shows this and is edited in place.
             case RunEvent.Advanced _ -> List.of();
             case RunEvent.Deferred(var mark, var why, var pause) ->
-                List.of(stepNotice(
+                stepNotice(
                         now,
                         mark,
-                        Notice.StepState.DEFERRED,
+                        StepState.DEFERRED,
                         "not yet: " + Sentences.withFullStop(why) + " Next try in "
-                                + Math.ceilDiv(pause.toMillis(), 1000) + " s."));
+                                + Math.ceilDiv(pause.toMillis(), 1000) + " s.");
             case RunEvent.Unknown(var mark, var why) ->
-                List.of(stepNotice(
+                stepNotice(
                         now,
                         mark,
-                        Notice.StepState.UNKNOWN,
-                        "outcome unknown: " + Sentences.withFullStop(why) + " I am checking whether it happened."));
+                        StepState.UNKNOWN,
+                        "outcome unknown: " + Sentences.withFullStop(why) + " I am checking whether it happened.");
             case RunEvent.NotDone(var mark, var proof) ->
-                List.of(stepNotice(now, mark, Notice.StepState.NOT_DONE, "it did not happen: " + proof));
+                stepNotice(now, mark, StepState.NOT_DONE, "it did not happen: " + proof);
             case RunEvent.Verified verified -> verifiedNotices(now, verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
-                List.of(stepNotice(
+                stepNotice(
                         now,
                         mark,
-                        Notice.StepState.FAILED,
-                        (acted ? "it was done, but I cannot confirm it: " : "failed: ") + why));
+                        StepState.FAILED,
+                        (acted ? "it was done, but I cannot confirm it: " : "failed: ") + why);
             case RunEvent.Repeated(var mark, var step) ->
-                List.of(stepNotice(
+                stepNotice(
                         now,
                         mark,
-                        Notice.StepState.WAITING,
-                        "step " + step + " has lost its effect and runs again: " + stepTitle(now, Mark.forward(step))));
+                        StepState.WAITING,
+                        "step " + step + " has lost its effect and runs again: " + stepTitle(now, Mark.forward(step)));
             case RunEvent.Diagnosed(var findings) ->
                 List.of(new Notice.Reported(now.run().value(), FindingText.report(findings), Notice.Audience.ROOM));
             case RunEvent.Rebooted(_, var host, _) ->
-                List.of(runNotice(
-                        now, "running: " + host + " rebooted. It still matches the plan, so the run continues."));
+                runNotice(now, "running: " + host + " rebooted. It still matches the plan, so the run continues.");
             case RunEvent.NeedsPerson(var why, var choices) ->
-                List.of(runNotice(
-                        now, "needs a person: " + why + (why.endsWith("`") ? "" : describeNextCommand(choices))));
+                runNotice(now, "needs a person: " + why + (why.endsWith("`") ? "" : describeNextCommand(choices)));
             case RunEvent.Heard output -> List.of(hostLines(now, output));
             case RunEvent.Spilled(var last, var slice) -> List.of(new Notice.HostSpill(hostLines(now, last), slice));
             case RunEvent.StopAsked(var person, var account) ->
-                List.of(runNotice(
-                        now,
-                        now.state() == RunState.RUNNING
-                                ? Vote.voterLabel(person, account) + " asked to stop: "
-                                        + (isSavingSnapshot(now)
-                                                ? "I cancel the snapshot"
-                                                : "I finish the current step first")
-                                : now.state().label() + ": " + Vote.voterLabel(person, account)
-                                        + " objects to continuing"));
-            case RunEvent.Stopped(var left) ->
-                List.of(runNotice(now, "stopped: " + left + "\nSay `resume` or `abort`."));
+                runNotice(now, describeStop(now, Vote.voterLabel(person, account)));
+            case RunEvent.Stopped(var left) -> runNotice(now, "stopped: " + left + "\nSay `resume` or `abort`.");
             case RunEvent.Resumed(var person, var account) ->
-                List.of(runNotice(
-                        now, describeContinue(now, Vote.voterLabel(person, account), " resumed it", "resume")));
+                runNotice(now, describeContinue(now, Vote.voterLabel(person, account), " resumed it", "resume"));
             case RunEvent.RetryAsked(var person, var account) ->
-                List.of(runNotice(
+                runNotice(
                         now,
-                        describeContinue(now, Vote.voterLabel(person, account), " retries " + now.mark(), "retry")));
+                        describeContinue(now, Vote.voterLabel(person, account), " retries " + now.mark(), "retry"));
             case RunEvent.AbortAsked(var person, var account) ->
-                List.of(runNotice(
+                runNotice(
                         now,
-                        "running: " + Vote.voterLabel(person, account) + " said `abort`. I undo what can be undone."));
+                        "running: " + Vote.voterLabel(person, account) + " said `abort`. I undo what can be undone.");
             case RunEvent.Skipped(var mark) ->
-                List.of(runNotice(
-                        now, "running: I skip the " + mark + " too, because the same obstacle is in its way."));
+                runNotice(now, "running: I skip the " + mark + " too, because the same obstacle is in its way.");
             case RunEvent.Parked(var left) ->
-                List.of(runNotice(now, "paused: I am shutting down, and continue when I am back. " + left));
-            case RunEvent.Recovered(var where) ->
-                List.of(runNotice(now, now.state().label() + ": " + where));
+                runNotice(now, "paused: I am shutting down, and continue when I am back. " + left);
+            case RunEvent.Recovered(var where) -> runNotice(now, now.state().label() + ": " + where);
             case RunEvent.Closed(_, var summary) ->
-                List.of(runNotice(now, now.stateLabel() + ": " + withCheckpoint(summary, checkpoint)));
+                runNotice(now, now.stateLabel() + ": " + withCheckpoint(summary, checkpoint));
         };
+    }
+
+    private static String describeStop(RunProgress now, String who) {
+        if (now.state() != RunState.RUNNING) {
+            return now.state().label() + ": " + who + " objects to continuing";
+        }
+        return who + " asked to stop: "
+                + (isSavingSnapshot(now) ? "I cancel the snapshot" : "I finish the current step first");
     }
 
     private static boolean isSavingSnapshot(RunProgress now) {
@@ -163,14 +154,11 @@ public final class EventNotices {
     private static List<Notice> verifiedNotices(RunProgress now, RunEvent.Verified event) {
         var text = (event.already() ? "already done: " : "") + event.proof() + " ("
                 + event.evidence().line() + ")";
-        var line = stepNotice(now, event.mark(), Notice.StepState.VERIFIED, text);
-        var quiet =
-                !event.mark().isUndo() && !now.plan().step(event.mark().step()).changes();
-        return quiet
-                ? List.of(line)
-                : List.of(
-                        line,
-                        new Notice.HealthSeen(now.run().value(), areAllVotersHealthy(event), describeHealth(event)));
+        var notices = new ArrayList<>(stepNotice(now, event.mark(), StepState.VERIFIED, text));
+        if (event.mark().isUndo() || now.plan().step(event.mark().step()).changes()) {
+            notices.add(new Notice.HealthSeen(now.run().value(), areAllVotersHealthy(event), describeHealth(event)));
+        }
+        return notices;
     }
 
     private static boolean areAllVotersHealthy(RunEvent.Verified event) {
@@ -219,20 +207,16 @@ public final class EventNotices {
         return new Notice.VoteCast(now.run(), shortDigest(now), vote.person(), true, text);
     }
 
-    private static Notice runNotice(RunProgress now, String text) {
-        return new Notice.RunChanged(now.run(), shortDigest(now), now.state(), text);
+    static List<Notice> runNotice(RunProgress now, String text) {
+        return List.of(new Notice.RunChanged(now.run(), shortDigest(now), now.state(), text));
     }
 
-    private static Notice stepNotice(RunProgress now, Mark mark, Notice.StepState state, String text) {
-        return new Notice.StepChanged(
-                now.run(),
-                shortDigest(now),
-                mark,
-                state,
-                statusSymbol(state) + " " + mark + " of " + now.stepCount() + ": " + text);
+    private static List<Notice> stepNotice(RunProgress now, Mark mark, StepState state, String text) {
+        var line = statusSymbol(state) + " " + mark + " of " + now.stepCount() + ": " + text;
+        return List.of(new Notice.StepChanged(now.run(), shortDigest(now), mark, state, line));
     }
 
-    private static String statusSymbol(Notice.StepState state) {
+    private static String statusSymbol(StepState state) {
         return switch (state) {
             case STARTED -> "...";
             case ACTED, WAITING -> "  .";

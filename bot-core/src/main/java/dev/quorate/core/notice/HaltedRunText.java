@@ -86,10 +86,8 @@ public final class HaltedRunText {
     /// is nothing to undo or the rollback is already under way.
     public static String describeFirstAbort(RunProgress progress) {
         if (progress.plan().isPastRepair(progress.mark().step())) {
-            return progress.plan()
-                            .actionsOfType(Action.StartDependents.class)
-                            .findAny()
-                            .isPresent()
+            var starts = progress.plan().actionsOfType(Action.StartDependents.class);
+            return starts.findAny().isPresent()
                     ? " `abort` undoes nothing. It starts the dependent units that can start, and ends the run."
                     : " `abort` ends the run and leaves everything as it is.";
         }
@@ -246,12 +244,9 @@ public final class HaltedRunText {
 
     private static String describePointOfNoReturn(RunProgress progress) {
         var passed = progress.passedPointsOfNoReturn();
-        return passed.isEmpty()
-                ? ""
-                : " Step " + passed.getFirst() + " cannot be undone: "
-                        + ((Undo.Impossible)
-                                        progress.plan().step(passed.getFirst()).undo())
-                                .why() + ".";
+        return !passed.isEmpty() && progress.plan().step(passed.getFirst()).undo() instanceof Undo.Impossible(var why)
+                ? " Step " + passed.getFirst() + " cannot be undone: " + why + "."
+                : "";
     }
 
     /// Returns what a restarted bot reports about a run that it finds open.

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
-/// An incident in words, for `history`, `briefingText` and the post-mortem.
+/// An incident in words, for `history`, `brief` and the post-mortem.
 ///
 /// - `runs`: those of its plans that can be read
 public record IncidentSummary(Incident incident, List<RunProgress> runs) {
@@ -44,7 +44,7 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
         return facts;
     }
 
-    /// The answer to `briefingText`.
+    /// The answer to `brief`.
     public String briefingText() {
         var id = incident.id().shortId();
         var lines = new ArrayList<>(List.of("Incident " + id + " is " + describeState() + "."));
@@ -58,15 +58,8 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
         var lines = new ArrayList<>(List.of(Utc.day(incident.opened().since()) + "  "
                 + incident.id().shortId() + "  " + describeState() + "  " + incident.title()));
         incident.cause().ifPresent(cause -> lines.add("  " + cause));
-        lines.add("  taken by " + ownerName()
-                + (incident.plans().isEmpty()
-                        ? ""
-                        : "; plans: "
-                                + listFirstFew(
-                                        incident.plans().stream()
-                                                .map(IncidentEvent.PlanAsked::plan)
-                                                .toList(),
-                                        ", ")));
+        var plans = incident.plans().stream().map(IncidentEvent.PlanAsked::plan).toList();
+        lines.add("  taken by " + ownerName() + (plans.isEmpty() ? "" : "; plans: " + listFirstFew(plans, ", ")));
         return lines.stream().map(TextEscaper::escapeLine).toList();
     }
 

@@ -31,22 +31,19 @@ public final class LogQuote {
                                 ? Stream.of(lines)
                                 : Stream.empty())
                 .toList();
-        return heard.stream()
-                .findFirst()
-                .flatMap(first -> quoteFatalLine(
-                        first.host(),
-                        heard.stream().flatMap(one -> one.lines().stream()).toList()));
+        var lines = heard.stream().flatMap(one -> one.lines().stream()).toList();
+        return heard.isEmpty()
+                ? Optional.empty()
+                : quoteFatalLine(heard.getFirst().host(), lines);
     }
 
     /// Quotes from the first of these hosts whose etcd is not up.
     public static Optional<String> quoteFromHosts(ClusterState seen, List<Address> hosts) {
         return hosts.stream()
-                .flatMap(host ->
-                        seen
-                                .facts(host)
-                                .flatMap(facts ->
-                                        quoteFatalLine(host, facts.symptoms().lastLines()))
-                                .stream())
+                .flatMap(host -> {
+                    var lines = seen.facts(host).map(facts -> facts.symptoms().lastLines());
+                    return lines.flatMap(last -> quoteFatalLine(host, last)).stream();
+                })
                 .findFirst();
     }
 

@@ -56,11 +56,11 @@ public sealed interface Notice {
 
         /// The commands among the findings' cures that this refusal advises.
         public List<String> commands() {
+            var advised =
+                    refusal.remedy().commands().stream().map(BotCommand::typed).toList();
             return findings.stream()
                     .flatMap(finding -> finding.commands().stream())
-                    .filter(refusal.remedy().commands().stream()
-                            .map(BotCommand::typed)
-                            .toList()::contains)
+                    .filter(advised::contains)
                     .distinct()
                     .toList();
         }
@@ -185,7 +185,7 @@ public sealed interface Notice {
         }
     }
 
-    /// A plan for the same ask is already waiting.
+    /// A plan for the same request is already waiting.
     record AlreadyAsked(Card card) implements Notice {
         @Override
         public String text() {

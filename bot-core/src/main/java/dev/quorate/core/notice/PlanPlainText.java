@@ -54,16 +54,10 @@ public final class PlanPlainText {
     }
 
     private static String formatStep(int number, Step step, Forecast.Row row) {
-        var quorum = row.before().equals(row.after()) && row.during().equals(row.before())
-                ? row.before().toString()
-                : row.before() + " -> "
-                        + (row.during().failureTolerance()
-                                        < Math.min(
-                                                row.before().failureTolerance(),
-                                                row.after().failureTolerance())
-                                ? row.during() + " -> "
-                                : "")
-                        + row.after();
+        var isSteady = row.before().equals(row.after()) && row.during().equals(row.before());
+        var atEnds = Math.min(row.before().failureTolerance(), row.after().failureTolerance());
+        var dip = row.during().failureTolerance() < atEnds ? row.during() + " -> " : "";
+        var quorum = isSteady ? row.before().toString() : row.before() + " -> " + dip + row.after();
         return String.format(
                         Locale.ROOT,
                         "%2d %-58s %-16s undo: %s%s",

@@ -68,17 +68,14 @@ public final class SetAsideDataText {
         }
         var text = new StringBuilder();
         for (var number : proven) {
+            var extent = extents.getOrDefault(number, "I could not tell how far it goes");
             plan.step(number)
                     .action()
                     .as(Action.SetAside.class)
                     .filter(aside ->
                             extents.containsKey(number) || plan.fingerprint().hasLogOn(aside.host()))
                     .ifPresent(aside -> text.append(" The old data of %s stays in %s/member.%s; %s."
-                            .formatted(
-                                    aside.host(),
-                                    aside.dataDirectory(),
-                                    aside.suffix(),
-                                    extents.getOrDefault(number, "I could not tell how far it goes"))));
+                            .formatted(aside.host(), aside.dataDirectory(), aside.suffix(), extent)));
         }
         return text.toString();
     }

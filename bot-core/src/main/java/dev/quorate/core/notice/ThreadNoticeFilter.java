@@ -40,9 +40,9 @@ public final class ThreadNoticeFilter {
                         : List.<Notice>of();
             case RunEvent.Deferred _ -> now.deferrals() == 1 ? lines : List.<Notice>of();
             case RunEvent.Permitted _ ->
-                runNotice(now, "running: approved by " + new RunSummary(now).approvers() + ".");
+                EventNotices.runNotice(now, "running: approved by " + new RunSummary(now).approvers() + ".");
             case RunEvent.Verified(var mark, _, _, _, _, _) -> verifiedNotices(mark, before, now);
-            case RunEvent.Closed _ -> runNotice(now, summarizeRun(now));
+            case RunEvent.Closed _ -> EventNotices.runNotice(now, summarizeRun(now));
             case RunEvent.VoteLapsed _,
                     RunEvent.Unknown _,
                     RunEvent.Rebooted _,
@@ -70,33 +70,26 @@ public final class ThreadNoticeFilter {
         var thread = select(event, before, now, "", told);
         Function<Notice, String> brief = line ->
                 event instanceof RunEvent.Closed ? EventNotices.withCheckpoint(line.text(), checkpoint) : line.text();
+        Function<Notice, Notice> abridged = whole -> {
+            var shown = thread.stream().filter(whole.getClass()::isInstance).findFirst();
+            return new Notice.Abridged(whole, shown.map(brief).orElse(""));
+        };
         return told.stream()
-                .map(notice -> thread.contains(notice) || notice instanceof Notice.VoteCast
-                        ? notice
-                        : new Notice.Abridged(
-                                notice,
-                                thread.stream()
-                                        .filter(notice.getClass()::isInstance)
-                                        .map(brief)
-                                        .findFirst()
-                                        .orElse("")))
+                .map(one -> thread.contains(one) || one instanceof Notice.VoteCast ? one : abridged.apply(one))
                 .toList();
     }
 
     private static List<Notice> verifiedNotices(Mark mark, RunProgress before, RunProgress now) {
         var step = now.plan().step(mark.step());
         var forGood = step.pointOfNoReturn() && !mark.isUndo();
-        return forGood || !describeQuorum(before.quorum()).equals(describeQuorum(now.quorum()))
-                ? List.of(new Notice.StepChanged(
-                        now.run(),
-                        now.digest().brief(),
-                        mark,
-                        Notice.StepState.VERIFIED,
-                        mark + " of " + now.stepCount() + ": "
-                                + (mark.isUndo() ? step.undo().words() : step.title())
-                                + (forGood ? " (cannot be undone)" : "") + ". Now " + describeQuorum(now.quorum())
-                                + "."))
-                : List.of();
+        var quorum = describeQuorum(now.quorum());
+        if (!forGood && quorum.equals(describeQuorum(before.quorum()))) {
+            return List.of();
+        }
+        var text = mark + " of " + now.stepCount() + ": "
+                + (mark.isUndo() ? step.undo().words() : step.title()) + (forGood ? " (cannot be undone)" : "")
+                + ". Now " + quorum + ".";
+        return List.of(new Notice.StepChanged(now.run(), now.digest().brief(), mark, Notice.StepState.VERIFIED, text));
     }
 
     /// Describes the quorum, and warns explicitly if one more failure would lose the cluster.
@@ -126,9 +119,5 @@ public final class ThreadNoticeFilter {
                 "Before: " + facts.get("Before") + ".",
                 "Result: " + facts.get("Result"),
                 end.findRemainingWork().orElse(""));
-    }
-
-    private static List<Notice> runNotice(RunProgress now, String text) {
-        return List.of(new Notice.RunChanged(now.run(), now.digest().brief(), now.state(), text));
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.core.picture;
 
-/// How a stretch of a lane is painted. Those of one lane differ in brightness or pattern, not only in color.
+/// How a segment of a lane is painted. Those of one lane differ in brightness or pattern, not only in color.
 public enum FillStyle {
     GOOD(0xb9ebc8, 0x0b4a22),
     WARNING(0xf2a93b, 0x3d2500),

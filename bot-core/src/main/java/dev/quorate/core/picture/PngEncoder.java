@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
-/// Encodes a canvas as an PNG with 8 bits for each color (W3C PNG, third edition): signature, header, one data chunk,
+/// Encodes a canvas as a PNG with 8 bits for each color (W3C PNG, third edition): signature, header, one data chunk,
 /// end.
 final class PngEncoder {
     private static final byte[] SIGNATURE = {(byte) 0x89, 'P', 'N', 'G', '\r', '\n', 0x1a, '\n'};

@@ -77,8 +77,7 @@ public final class QuorumPicture {
         var lanes = new ArrayList<>(List.of(phaseLane()));
         timeline.rows().forEach(place -> lanes.add(memberLane(place)));
         lanes.add(buildLane(
-                "Failures that the cluster can take",
-                (from, to, timelinePoint) -> toleranceSegment(from, to, timelinePoint.quorum())));
+                "Failures that the cluster can take", (from, to, point) -> toleranceSegment(from, to, point.quorum())));
         return lanes;
     }
 
@@ -129,12 +128,11 @@ public final class QuorumPicture {
             segment.labels().stream()
                     .filter(label -> text.width(label) + 6 <= wide)
                     .findFirst()
-                    .ifPresent(label -> canvas.drawText(
-                            segment.from() + (wide - text.width(label)) / 2,
-                            top + NAME + (BAR - text.height()) / 2,
-                            label,
-                            text,
-                            segment.paint().textColor()));
+                    .ifPresent(label -> {
+                        var x = segment.from() + (wide - text.width(label)) / 2;
+                        var y = top + NAME + (BAR - text.height()) / 2;
+                        canvas.drawText(x, y, label, text, segment.paint().textColor());
+                    });
         }
     }
 
@@ -168,8 +166,8 @@ public final class QuorumPicture {
                         .filter(other -> other.startsWith(host + ":"))
                         .count()
                 == 1;
-        return buildLane(isAlone ? host : place, (from, to, timelinePoint) -> {
-            var memberState = timelinePoint.stateAt(place);
+        return buildLane(isAlone ? host : place, (from, to, point) -> {
+            var memberState = point.stateAt(place);
             return new Segment(from, to, memberState.paint(), List.of(memberState.label()));
         });
     }
@@ -184,7 +182,7 @@ public final class QuorumPicture {
     }
 
     private interface SegmentFactory {
-        Segment create(int from, int to, TimelinePoint timelinePoint);
+        Segment create(int from, int to, TimelinePoint point);
     }
 
     /// An observed state holds until the next observation.

@@ -34,7 +34,7 @@ record RunTimeline(RunProgress progress, List<TimelinePoint> moments, List<Strin
                 .seats()
                 .forEach(seat ->
                         rows.add(TimelinePoint.parsePeerAddress(seat.peerUrl().toString())));
-        moments.forEach(timelinePoint -> rows.addAll(timelinePoint.peerAddresses()));
+        moments.forEach(point -> rows.addAll(point.peerAddresses()));
         return new RunTimeline(progress, moments, List.copyOf(rows));
     }
 

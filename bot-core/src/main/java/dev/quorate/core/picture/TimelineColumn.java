@@ -13,8 +13,8 @@ record TimelineColumn(int first, int last, List<MemberState> cells, Quorum quoru
 
     static List<TimelineColumn> of(List<TimelinePoint> moments, List<String> members) {
         var columns = new ArrayList<TimelineColumn>();
-        for (var timelinePoint : moments) {
-            var column = of(timelinePoint, members);
+        for (var point : moments) {
+            var column = of(point, members);
             if (!columns.isEmpty() && columns.getLast().hasSameState(column)) {
                 columns.add(columns.removeLast().extendTo(column.last()));
             } else {
@@ -24,12 +24,9 @@ record TimelineColumn(int first, int last, List<MemberState> cells, Quorum quoru
         return columns;
     }
 
-    private static TimelineColumn of(TimelinePoint timelinePoint, List<String> members) {
+    private static TimelineColumn of(TimelinePoint point, List<String> members) {
         return new TimelineColumn(
-                timelinePoint.step(),
-                timelinePoint.step(),
-                members.stream().map(timelinePoint::stateAt).toList(),
-                timelinePoint.quorum());
+                point.step(), point.step(), members.stream().map(point::stateAt).toList(), point.quorum());
     }
 
     private boolean hasSameState(TimelineColumn next) {

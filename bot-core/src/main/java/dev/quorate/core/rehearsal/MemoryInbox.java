@@ -29,8 +29,8 @@ public final class MemoryInbox implements Inbox {
 
     @Override
     public synchronized boolean claim(IncomingMessage incoming) {
-        var storedDelivery = deliveries.get(keyOf(incoming));
-        if (storedDelivery == null || storedDelivery.stage() != Stage.KEPT) {
+        var stored = deliveries.get(keyOf(incoming));
+        if (stored == null || stored.stage() != Stage.KEPT) {
             return false;
         }
         setStage(incoming, Stage.BEGUN);
@@ -45,7 +45,7 @@ public final class MemoryInbox implements Inbox {
     @Override
     public synchronized List<IncomingMessage> unclaimed() {
         return deliveries.values().stream()
-                .filter(storedDelivery -> storedDelivery.stage() == Stage.KEPT)
+                .filter(stored -> stored.stage() == Stage.KEPT)
                 .map(StoredDelivery::incoming)
                 .toList();
     }
@@ -54,20 +54,18 @@ public final class MemoryInbox implements Inbox {
     public synchronized List<UnfinishedMessage> unfinished(Instant now) {
         forgetExpired(now);
         return deliveries.values().stream()
-                .filter(storedDelivery -> storedDelivery.stage() != Stage.DONE)
-                .map(storedDelivery ->
-                        new UnfinishedMessage(storedDelivery.incoming(), storedDelivery.stage() == Stage.BEGUN))
+                .filter(stored -> stored.stage() != Stage.DONE)
+                .map(stored -> new UnfinishedMessage(stored.incoming(), stored.stage() == Stage.BEGUN))
                 .toList();
     }
 
     private void setStage(IncomingMessage incoming, Stage stage) {
         deliveries.computeIfPresent(
-                keyOf(incoming),
-                (_, storedDelivery) -> new StoredDelivery(storedDelivery.incoming(), storedDelivery.at(), stage));
+                keyOf(incoming), (_, stored) -> new StoredDelivery(stored.incoming(), stored.at(), stage));
     }
 
     private void forgetExpired(Instant now) {
-        deliveries.values().removeIf(storedDelivery -> storedDelivery.at().isBefore(now.minus(REMEMBERED)));
+        deliveries.values().removeIf(stored -> stored.at().isBefore(now.minus(REMEMBERED)));
     }
 
     private static DeliveryKey keyOf(IncomingMessage incoming) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Sightings in memory, lost when the bot ends.
+/// The last and the highest revision of each cluster in memory, lost when the bot ends.
 final class MemorySightings implements RevisionStore {
     private final Map<ClusterName, Sighting> seen = new ConcurrentHashMap<>();
     private final Map<ClusterName, Sighting> highest = new ConcurrentHashMap<>();

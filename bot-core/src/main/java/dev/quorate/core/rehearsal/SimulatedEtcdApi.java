@@ -123,11 +123,8 @@ final class SimulatedEtcdApi {
         var calls = new SimulatedClusterCalls(world, via, deadline);
         return switch (call) {
             case EtcdCall.Save(var file) -> {
-                var outcome = snapshots.save(
-                        file,
-                        via.data.revision,
-                        databases.fileBytes(via.host.address) + CHECKSUM_BYTES,
-                        via.data.alarms);
+                var bytes = databases.fileBytes(via.host.address) + CHECKSUM_BYTES;
+                var outcome = snapshots.save(file, via.data.revision, bytes, via.data.alarms);
                 if (outcome instanceof CallOutcome.Done) {
                     world.saved.put(snapshots().getFirst().sha256(), via.data.copy(clock.now()));
                 }

@@ -288,6 +288,10 @@ final class SimulatedHost {
         aside.keySet().forEach(suffix -> names.add("member." + suffix));
         var directory = new HostView.DataDirectory(DATA, true, "700", owner, List.copyOf(names), wal)
                 .at(visibleData().map(SimulatedMemberData::times));
+        var absent = List.of(new Symptoms.AbsentMount("/dev/sdb1", DATA, "", true));
+        var units = dependents.entrySet().stream()
+                .map(unit -> unit.getValue().toUnitFacts(unit.getKey()))
+                .toList();
         return new HostView.Facts(
                 machineId,
                 bootId(),
@@ -299,21 +303,9 @@ final class SimulatedHost {
                 data.isPresent() ? LOG_BYTES : 0,
                 Optional.of(installed),
                 List.of("/usr/bin/etcdutl", "/usr/bin/etcdctl"),
-                mounted
-                        ? Symptoms.NONE
-                        : new Symptoms(
-                                List.of(new Symptoms.AbsentMount("/dev/sdb1", DATA, "", true)),
-                                new TreeSet<>(),
-                                "",
-                                0,
-                                new TreeSet<>(),
-                                List.of()),
+                mounted ? Symptoms.NONE : new Symptoms(absent, new TreeSet<>(), "", 0, new TreeSet<>(), List.of()),
                 Map.of(),
-                new DependentUnits(
-                        dependents.entrySet().stream()
-                                .map(unit -> unit.getValue().toUnitFacts(unit.getKey()))
-                                .toList(),
-                        true));
+                new DependentUnits(units, true));
     }
 
     private HostView.UnitFacts unitFacts() {

@@ -32,11 +32,10 @@ final class SimulatedHostDetails {
     private static List<LogLine> journalLines(SimulatedHost host, Instant now) {
         if (host.running) {
             var isWaiting = host.process.filter(member -> !member.isReady).isPresent();
-            return List.of(new LogLine(
-                    now,
-                    isWaiting
-                            ? "failed to publish local member to cluster through raft"
-                            : "ready to serve client requests"));
+            var text = isWaiting
+                    ? "failed to publish local member to cluster through raft"
+                    : "ready to serve client requests";
+            return List.of(new LogLine(now, text));
         }
         if (!host.wanted) {
             return host.enabled ? List.of(systemdLine(now, "Stopped " + SimulatedHost.UNIT + " - etcd2.")) : List.of();

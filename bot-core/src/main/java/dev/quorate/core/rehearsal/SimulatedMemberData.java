@@ -62,18 +62,18 @@ final class SimulatedMemberData {
     static Optional<SimulatedMemberData> bootstrap(String token, String initialCluster, String name, Instant now) {
         var founders = parseFounders(initialCluster);
         return Genesis.of(token, founders)
-                .flatMap(genesis -> Optional.ofNullable(genesis.memberIds().get(name))
-                        .map(own -> {
-                            var data = new SimulatedMemberData(genesis.clusterId(), own, now);
-                            founders.forEach(founder -> data.putMember(new Member(
-                                    genesis.memberIds().getOrDefault(founder.name(), MemberId.NOBODY),
-                                    "",
-                                    founder.peerUrls(),
-                                    List.of(),
-                                    false)));
-                            data.index = founders.size();
-                            return data;
-                        }));
+                .filter(genesis -> genesis.memberIds().containsKey(name))
+                .map(genesis -> {
+                    var ids = genesis.memberIds();
+                    var data =
+                            new SimulatedMemberData(genesis.clusterId(), ids.getOrDefault(name, MemberId.NOBODY), now);
+                    for (var founder : founders) {
+                        var id = ids.getOrDefault(founder.name(), MemberId.NOBODY);
+                        data.putMember(new Member(id, "", founder.peerUrls(), List.of(), false));
+                    }
+                    data.index = founders.size();
+                    return data;
+                });
     }
 
     static List<Genesis.Founder> parseFounders(String initialCluster) {

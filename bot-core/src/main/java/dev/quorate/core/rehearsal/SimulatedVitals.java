@@ -10,9 +10,9 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /// The vitals of simulated members: a quick disk, few clients, no TLS.
 final class SimulatedVitals {
@@ -29,52 +29,38 @@ final class SimulatedVitals {
         var answering = member.filter(SimulatedMember::answersClients);
         var blocked = databases.isBlocked(endpoint.address());
         Contact port = member.isEmpty() ? new Contact.Refused() : new Contact.Open();
+        var metrics = answering
+                .filter(_ -> parts.contains(Vitals.Part.METRICS))
+                .map(one -> metrics(one.data, databases.quotaOf(one), blocked, now));
+        var contents = answering.isPresent() && !blocked
+                ? databases.readContents(endpoint.address(), parts)
+                : Contents.UNKNOWN;
         return new Vitals(
                         Credentials.NONE,
                         port,
                         Optional.empty(),
-                        answering.filter(_ -> parts.contains(Vitals.Part.METRICS)).stream()
-                                .map(one -> metrics(one.data, databases.quotaOf(one), blocked, now))
-                                .toList())
-                .holding(
-                        answering.isPresent() && !blocked
-                                ? databases.readContents(endpoint.address(), parts)
-                                : Contents.UNKNOWN);
+                        metrics.stream().toList())
+                .holding(contents);
     }
 
     private static Metrics metrics(SimulatedMemberData data, long quota, boolean blocked, Instant now) {
-        var entries = data.index;
-        var revision = data.revision;
+
         var values = new HashMap<Metrics.Series, Double>();
-        Map.of(
-                        Metric.QUOTA,
-                        quota,
-                        Metric.DEFRAGMENTING,
-                        blocked ? 1L : 0L,
-                        Metric.COMMITTED,
-                        entries,
-                        Metric.APPLIED,
-                        entries,
-                        Metric.WAL_FSYNC,
-                        entries,
-                        Metric.REVISION,
-                        revision,
-                        Metric.KEYS,
-                        data.newest.keys,
-                        Metric.LEADER_CHANGES,
-                        1L,
-                        Metric.OPEN_FILES,
-                        32L,
-                        Metric.MOST_FILES,
-                        65_536L)
-                .forEach((metric, value) -> values.put(
-                        new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double) value));
-        values.put(new Metrics.Series(Metric.WAL_FSYNC, MemberId.NOBODY, 0.004), (double) entries);
-        values.put(new Metrics.Series(Metric.COMPACTED, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double)
-                data.compacted);
-        data.clusterVersion.ifPresent(version -> values.put(
-                new Metrics.Series(Metric.CLUSTER_VERSION, MemberId.NOBODY, Double.POSITIVE_INFINITY),
-                (double) version.minor()));
+        BiConsumer<Metric, Long> put = (metric, value) ->
+                values.put(new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double) value);
+        put.accept(Metric.QUOTA, quota);
+        put.accept(Metric.DEFRAGMENTING, blocked ? 1L : 0L);
+        put.accept(Metric.COMMITTED, data.index);
+        put.accept(Metric.APPLIED, data.index);
+        put.accept(Metric.WAL_FSYNC, data.index);
+        put.accept(Metric.REVISION, data.revision);
+        put.accept(Metric.KEYS, data.newest.keys);
+        put.accept(Metric.LEADER_CHANGES, 1L);
+        put.accept(Metric.OPEN_FILES, 32L);
+        put.accept(Metric.MOST_FILES, 65_536L);
+        put.accept(Metric.COMPACTED, data.compacted);
+        data.clusterVersion.ifPresent(version -> put.accept(Metric.CLUSTER_VERSION, (long) version.minor()));
+        values.put(new Metrics.Series(Metric.WAL_FSYNC, MemberId.NOBODY, 0.004), (double) data.index);
         return new Metrics(now, values);
     }
 }

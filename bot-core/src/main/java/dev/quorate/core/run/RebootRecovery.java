@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.plan.Action;
@@ -97,7 +96,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
 
     /// Without a quorum there is no list, and the cluster's id decides.
     private boolean holdsLogOfAMember() {
-        return walIdentity(seen, host)
+        return seen.wal(host)
                 .filter(log -> log.cluster().equals(plan().clusterId()))
                 .filter(log -> !(seen.health() instanceof ClusterHealth.Clear health)
                         || health.member(log.member()).isPresent())
@@ -113,7 +112,8 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                 : check.on(seen);
     }
 
-    /// Like `before`, for the step at the mark. A start that has failed may also have left files, but no log.
+    /// Like `evaluatePrecondition`, for the step at the mark. A start that has failed may also have left files, but
+    /// no log.
     public static Verdict evaluateNextPrecondition(RunProgress run, ClusterState seen) {
         var step = run.plan().step(run.mark().step());
         return step.action().effects().starts().isPresent()
@@ -130,16 +130,12 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
         var added = plan.steps().subList(0, run.begun()).stream()
                 .flatMap(step -> step.action().adds().stream())
                 .reduce((_, later) -> later);
-        return walIdentity(seen, host)
+        return seen.wal(host)
                 .filter(log -> log.cluster().equals(plan.clusterId()))
                 .map(log -> list.get("member/" + log.member()))
                 .filter(member ->
                         added.filter(url -> member.startsWith("[" + url + "]")).isPresent())
                 .isPresent();
-    }
-
-    private static Optional<HostView.WalIdentity> walIdentity(ClusterState seen, Address host) {
-        return seen.wal(host);
     }
 
     private List<RepeatedStep> stepsToRepeat() {
@@ -248,15 +244,14 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     /// Returns the last step that is done. A rename counts even if the boot came before its verification.
     private int lastDoneStep() {
         var next = run.mark().step();
-        return next <= run.begun()
-                        && actionOf(next)
-                                .as(Action.SetAside.class)
-                                .map(aside -> new HostCheck.DataEntry(
-                                        aside.host(), aside.dataDirectory(), "member." + aside.suffix()))
-                                .filter(entry -> entry.on(seen) instanceof Verdict.Holds)
-                                .isPresent()
-                ? next
-                : next - 1;
+        var isRenamed = next <= run.begun()
+                && actionOf(next).as(Action.SetAside.class).filter(this::isDone).isPresent();
+        return isRenamed ? next : next - 1;
+    }
+
+    private boolean isDone(Action.SetAside aside) {
+        var entry = new HostCheck.DataEntry(aside.host(), aside.dataDirectory(), "member." + aside.suffix());
+        return entry.on(seen) instanceof Verdict.Holds;
     }
 
     private OptionalInt lastStepLeaving(HostEffect what) {

@@ -11,9 +11,10 @@ import dev.quorate.core.plan.Digest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
-/// The mutable accumulator that folds a run's events into a Progress.
+/// The mutable accumulator that folds a run's events into a [RunProgress].
 final class RunProgressBuilder {
     private final RunId run;
     private final Request request;
@@ -194,13 +195,7 @@ final class RunProgressBuilder {
         baseline = new Fingerprint(facts);
         misses = 0;
         if (phase == RunProgress.StepPhase.ACTED
-                && request.plan()
-                        .step(mark.step())
-                        .action()
-                        .effects()
-                        .host()
-                        .filter(host::equals)
-                        .isPresent()) {
+                && request.plan().step(mark.step()).action().effects().host().equals(Optional.of(host))) {
             phase = RunProgress.StepPhase.UNKNOWN;
             last = host + " rebooted";
         }

@@ -39,7 +39,7 @@ public enum RunState {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// Like `word`, and tells an aborted run from a failed one, and a withdrawn plan from a denied one.
+    /// Like `label`, and tells an aborted run from a failed one, and a withdrawn plan from a denied one.
     public String labelFor(Mark mark, List<Vote> votes) {
         if (this == FAILED && mark.isUndo()) {
             return "aborted";
