@@ -48,27 +48,24 @@ public final class Defragment extends BuiltInRunbook {
         var asked = MemberDatabase.ofVoters(now.seen(), now.health()).stream()
                 .filter(one -> voters.contains(one.member()))
                 .toList();
-        var defragmentSchedule = DefragmentSchedule.of(
-                now,
-                asked.stream()
-                        .filter(one -> one.isWorthShrinkingTo(one.usedBytes()))
-                        .toList(),
-                MemberDatabase::usedBytes);
-        return refuseIfUnsafe(now, refusals)
-                .or(() -> defragmentSchedule.isEmpty()
+        var worthIt = asked.stream()
+                .filter(one -> one.isWorthShrinkingTo(one.usedBytes()))
+                .toList();
+        var schedule = DefragmentSchedule.of(now, worthIt, MemberDatabase::usedBytes);
+        var refusal = refuseIfUnsafe(now, refusals)
+                .or(() -> schedule.isEmpty()
                         ? Optional.of(DefragmentSchedule.refuseTooLittleGain(refusals, asked))
-                        : defragmentSchedule.findRefusal(refusals))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> {
-                    var steps = new ArrayList<>(defragmentSchedule.steps());
-                    var healthy = now.health().quorum().healthy();
-                    steps.add(VerifySteps.votersHealthy(now.ask(), healthy, 60));
-                    var remarks = new ArrayList<>(defragmentSchedule.remarks());
-                    if (voters.size() > 1) {
-                        remarks.addAll(defragmentSchedule.explainSkippedMembers());
-                    }
-                    return now.planWithoutComparison(title, List.of(), remarks, steps);
-                });
+                        : schedule.findRefusal(refusals));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var steps = new ArrayList<>(schedule.steps());
+        steps.add(VerifySteps.votersHealthy(now.ask(), now.health().quorum().healthy(), 60));
+        var remarks = new ArrayList<>(schedule.remarks());
+        if (voters.size() > 1) {
+            remarks.addAll(schedule.explainSkippedMembers());
+        }
+        return now.planWithoutComparison(title, List.of(), remarks, steps);
     }
 
     private static Optional<Refusal> refuseIfUnsafe(PlanContext now, RefusalFactory refusals) {

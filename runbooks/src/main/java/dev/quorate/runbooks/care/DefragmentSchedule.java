@@ -58,13 +58,11 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
     static DefragmentSchedule of(PlanContext now, List<MemberDatabase> members, ToLongFunction<MemberDatabase> copied) {
         var order = Comparator.comparing((MemberDatabase one) -> now.isLeader(one.member()))
                 .thenComparing(MemberDatabase::where);
-        return new DefragmentSchedule(
-                now,
-                members.stream()
-                        .sorted(order)
-                        .map(one -> new MemberPause(one, copied.applyAsLong(one)))
-                        .toList(),
-                true);
+        var pauses = members.stream()
+                .sorted(order)
+                .map(one -> new MemberPause(one, copied.applyAsLong(one)))
+                .toList();
+        return new DefragmentSchedule(now, pauses, true);
     }
 
     static DefragmentSchedule withUpperBounds(PlanContext now, List<MemberDatabase> members) {
@@ -84,12 +82,10 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         if (seen.health() instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
             return refusals.refuse("etcd 2 has no database file.", "There is nothing to do.");
         }
-        return PlanPipeline.planWithQuorum(
-                ask,
-                seen,
-                now -> refuseCorruptOrBlocked(now, refusals)
-                        .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> plan.apply(now)));
+        return PlanPipeline.planWithQuorum(ask, seen, now -> {
+            var refusal = refuseCorruptOrBlocked(now, refusals);
+            return refusal.isPresent() ? refusal.get() : plan.apply(now);
+        });
     }
 
     private static Optional<Refusal> refuseCorruptOrBlocked(PlanContext now, RefusalFactory refusals) {
@@ -181,12 +177,11 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
     private Optional<Refusal> checkEtcdVersion(MemberPause one, RefusalFactory refusals) {
         var row = VersionEffect.DEFRAG_CRASH_PARTS_REVISIONS;
         var version = one.of().version();
-        return Optional.of(version)
-                .filter(_ -> row.in(version) && !now.health().isFull())
-                .map(_ -> refusals.refuse(
-                        "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
-                        Remedy.beforeAskingAgain("First install the newest " + version.major() + "." + version.minor()
-                                + ", one member at a time.")));
+        return refusals.refuseIf(
+                row.in(version) && !now.health().isFull(),
+                "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
+                Remedy.beforeAskingAgain("First install the newest " + version.major() + "." + version.minor()
+                        + ", one member at a time."));
     }
 
     List<Step> steps() {
@@ -197,16 +192,14 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
             if (now.isLeader(member) && heir.isPresent()) {
                 steps.add(now.handOverLead(member, heir.get(), new ClusterCheck.LedByAnother(member.id())));
             }
+            var heirId = heir.map(Member::id).orElse(MemberId.NOBODY);
+            var millis = one.duration().toMillis();
             steps.add(new Step(
                     "Defragment " + member.where(),
                     Risk.CHANGING,
                     member.where(),
                     new SpaceCheck.MayBlock(member.id(), now.health().quorum().healthy()),
-                    new Action.Defragment(
-                            member.id(),
-                            one.of().endpoint(),
-                            heir.map(Member::id).orElse(MemberId.NOBODY),
-                            one.duration().toMillis()),
+                    new Action.Defragment(member.id(), one.of().endpoint(), heirId, millis),
                     new SpaceCheck.Shrunk(member.id(), one.of().fileBytes()),
                     new Undo.NotNeeded(),
                     Math.clamp(10 * one.duration().toSeconds(), 300, 3600)));
@@ -219,11 +212,11 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         var order = members().stream().map(MemberDatabase::member).toList();
         return now.health().healthyVoters().stream()
                 .filter(other -> !other.equals(member))
-                .filter(other -> Guard.objection(
-                                new Change.MoveLeader(member.id(), other.id()),
-                                now.health(),
-                                other.peerUrls().getFirst())
-                        .isEmpty())
+                .filter(other -> {
+                    var move = new Change.MoveLeader(member.id(), other.id());
+                    return Guard.objection(move, now.health(), other.peerUrls().getFirst())
+                            .isEmpty();
+                })
                 .min(Comparator.comparingInt(order::indexOf));
     }
 
@@ -265,12 +258,11 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
 
     private String describeGain(MemberPause one) {
         var file = one.of().fileBytes();
-        return areSure
-                ? one.of().where() + " frees " + Amounts.bytes(file - one.bytes()) + " of " + Amounts.bytes(file)
-                        + ", and does not answer for about " + Amounts.seconds(one.duration()) + "."
-                : one.of().where() + " frees " + Amounts.bytes(file - one.bytes()) + " of " + Amounts.bytes(file)
-                        + ", and all that the compaction drops. It does not answer for up to about "
-                        + Amounts.seconds(one.duration()) + ".";
+        return one.of().where() + " frees " + Amounts.bytes(file - one.bytes()) + " of " + Amounts.bytes(file)
+                + (areSure
+                        ? ", and does not answer for about "
+                        : ", and all that the compaction drops. It does not answer for up to about ")
+                + Amounts.seconds(one.duration()) + ".";
     }
 
     private String describeClientImpact() {

@@ -67,20 +67,18 @@ final class FreeSpacePlanner {
                 .filter(one ->
                         (health.isFull() ? !one.hasRoom() : !isKnown) || one.isWorthShrinkingTo(bytesToCopy(one)))
                 .toList();
-        var defragmentSchedule = isKnown
+        var schedule = isKnown
                 ? DefragmentSchedule.of(now, worthIt, this::bytesToCopy)
                 : DefragmentSchedule.withUpperBounds(now, worthIt);
-        return refuseIfLiveDataFills()
+        var refusal = refuseIfLiveDataFills()
                 .or(this::refuseFullLearner)
-                .or(() -> defragmentSchedule.isEmpty() && !health.isFull()
+                .or(() -> schedule.isEmpty() && !health.isFull()
                         ? Optional.of(refuseTooLittleGain())
-                        : defragmentSchedule.findRefusal(refusals))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> now.planWithoutComparison(
-                        "free space in " + now.ask().cluster(),
-                        List.of(),
-                        remarks(defragmentSchedule),
-                        steps(defragmentSchedule)));
+                        : schedule.findRefusal(refusals));
+        var title = "free space in " + now.ask().cluster();
+        return refusal.isPresent()
+                ? refusal.get()
+                : now.planWithoutComparison(title, List.of(), remarks(schedule), steps(schedule));
     }
 
     /// The bytes that this member will have to copy.
@@ -92,20 +90,19 @@ final class FreeSpacePlanner {
 
     /// Refuses if live keys alone fill the quota: a compaction would drop the history and not end the alarm.
     private Optional<Refusal> refuseIfLiveDataFills() {
-        return usage.filter(_ -> health.isFull())
-                .flatMap(read -> voters.stream()
-                        .filter(one -> one.fills(read.leastBytes(), FULL_PERCENT))
-                        .findFirst()
-                        .map(one -> refusals.refuse(
-                                "Live keys take " + Amounts.bytes(read.leastBytes())
-                                        + ", and the quota of "
-                                        + one.where() + " is "
-                                        + Amounts.bytes(one.quota().orElseThrow()) + ". No compaction frees them.",
-                                Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuota(now.seen())
-                                        + " on every member, and restart one after the"
-                                        + " other. Or delete keys, which etcd still"
-                                        + " allows: `space` shows the largest"
-                                        + " prefixes."))));
+        if (usage.isEmpty() || !health.isFull()) {
+            return Optional.empty();
+        }
+        var live = usage.get().leastBytes();
+        return voters.stream()
+                .filter(one -> one.fills(live, FULL_PERCENT))
+                .findFirst()
+                .map(one -> refusals.refuse(
+                        "Live keys take " + Amounts.bytes(live) + ", and the quota of " + one.where() + " is "
+                                + Amounts.bytes(one.quota().orElseThrow()) + ". No compaction frees them.",
+                        Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuota(now.seen())
+                                + " on every member, and restart one after the other. Or delete keys, which etcd"
+                                + " still allows: `space` shows the largest prefixes.")));
     }
 
     /// Any member whose file is full raises the alarm at the next write.
@@ -143,15 +140,15 @@ final class FreeSpacePlanner {
                                 : "I do not compact, because I could not tell whether Kubernetes does that here.");
     }
 
-    private Remarks remarks(DefragmentSchedule defragmentSchedule) {
+    private Remarks remarks(DefragmentSchedule schedule) {
         var remarks = new Remarks.Builder();
-        if (defragmentSchedule.isEmpty()) {
+        if (schedule.isEmpty()) {
             remarks.add(
                     Remark.Kind.CAUSE,
                     "The alarm NOSPACE is still raised, so etcd refuses writes. The members that are up have room"
                             + " below their quota.");
         } else {
-            remarks.addAll(shrinkRemarks(defragmentSchedule));
+            remarks.addAll(shrinkRemarks(schedule));
         }
         health.voters().stream()
                 .filter(member -> !health.healthy(member) && health.isFull())
@@ -164,7 +161,7 @@ final class FreeSpacePlanner {
         return remarks.build();
     }
 
-    private Remarks shrinkRemarks(DefragmentSchedule defragmentSchedule) {
+    private Remarks shrinkRemarks(DefragmentSchedule schedule) {
         var remarks = new Remarks.Builder();
         if (health.isFull()) {
             remarks.add(Remark.Kind.CAUSE, "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
@@ -182,8 +179,8 @@ final class FreeSpacePlanner {
                                     : ""));
         }
         explainNoCompaction().ifPresent(remarks::add);
-        remarks.addAll(defragmentSchedule.remarks());
-        remarks.addAll(defragmentSchedule.explainSkippedMembers());
+        remarks.addAll(schedule.remarks());
+        remarks.addAll(schedule.explainSkippedMembers());
         return remarks.build();
     }
 
@@ -203,12 +200,12 @@ final class FreeSpacePlanner {
                         + " If the deletion was a mistake, deny this plan and ask " + BotCommand.DIAGNOSE + ".");
     }
 
-    private List<Step> steps(DefragmentSchedule defragmentSchedule) {
+    private List<Step> steps(DefragmentSchedule schedule) {
         var steps = new ArrayList<Step>();
         if (compacts) {
-            defragmentSchedule.members().forEach(one -> steps.add(compactStep(one, steps.isEmpty())));
+            schedule.members().forEach(one -> steps.add(compactStep(one, steps.isEmpty())));
         }
-        steps.addAll(defragmentSchedule.steps());
+        steps.addAll(schedule.steps());
         steps.add(new Step(
                 "Disarm the alarm NOSPACE" + (health.isFull() ? "" : " if it is raised"),
                 Risk.CHANGING,

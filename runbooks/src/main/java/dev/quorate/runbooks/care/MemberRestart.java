@@ -93,13 +93,11 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
                         List.of(new Action.UnmaskAndStart(at, unit)),
                         new RestartCheck.Resumed(at, unit)),
                 30);
+        var start = startStep(now, member, place);
         return List.of(
                 stop,
                 HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING),
-                ends
-                        ? startStep(now, member, place)
-                                .finishingUpgrade(versionChange().orElseThrow().to())
-                        : startStep(now, member, place),
+                ends ? start.finishingUpgrade(versionChange().orElseThrow().to()) : start,
                 VerifySteps.waitUntil(
                         now.ask(),
                         "Wait until " + at + " has caught up",

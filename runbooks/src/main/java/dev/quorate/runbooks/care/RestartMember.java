@@ -51,16 +51,17 @@ public final class RestartMember extends BuiltInRunbook {
     private static Planned planFor(PlanContext now, Member member) {
         var refusals = new RefusalFactory("I did not plan to restart " + member.where() + ".");
         var url = member.peerUrls().getFirst();
-        return new DataLossGuards(refusals, now)
+        var refusal = new DataLossGuards(refusals, now)
                 .refuseIfUniqueData(url.address())
                 .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .filter(objection -> now.health().healthy(member) && objection.reason() != Guard.Reason.LEADER)
                         .map(objection ->
                                 MemberRestart.refuseWhileOneIsDown(now, refusals, objection.why(), objection.remedy())))
-                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMember(member)))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> LeftoverCleanupPlanner.planOnCleanHost(
-                        now, url.address(), refusals, place -> planOnHost(now, member, place, refusals)));
+                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMember(member)));
+        return refusal.isPresent()
+                ? refusal.get()
+                : LeftoverCleanupPlanner.planOnCleanHost(
+                        now, url.address(), refusals, place -> planOnHost(now, member, place, refusals));
     }
 
     private static Planned planOnHost(PlanContext now, Member member, EtcdHost place, RefusalFactory refusals) {
@@ -71,25 +72,22 @@ public final class RestartMember extends BuiltInRunbook {
         }
         if (now.health().healthy(member)) {
             var restart = new MemberRestart(now, member, place);
-            return restart.findRefusal(refusals)
-                    .<Planned>map(refusal -> refusal)
-                    .orElseGet(() -> planWhileUp(now, restart));
+            var refusal = restart.findRefusal(refusals);
+            return refusal.isPresent() ? refusal.get() : planWhileUp(now, restart);
         }
-        return new RootCauseGuards(refusals, now.seen())
+        var refusal = new RootCauseGuards(refusals, now.seen())
                 .checkHost(place)
                 .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(member, now.health()))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> hasIntactData(place)
-                        ? now.planWithoutComparison(
-                                title(now, member),
-                                List.of(place.focus()),
-                                remarks(now, member),
-                                stepsWhileDown(now, member, place))
-                        : refusals.refuse(
-                                "The data on " + member.where()
-                                        + " is gone, damaged or an older copy. Starting etcd like that can lose"
-                                        + " acknowledged writes.",
-                                Remedy.ofCommand(BotCommand.replace(member.address()))));
+                .or(() -> refusals.refuseIf(
+                        !hasIntactData(place),
+                        "The data on " + member.where() + " is gone, damaged or an older copy. Starting etcd like that"
+                                + " can lose acknowledged writes.",
+                        Remedy.ofCommand(BotCommand.replace(member.address()))));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var steps = stepsWhileDown(now, member, place);
+        return now.planWithoutComparison(title(now, member), List.of(place.focus()), remarks(now, member), steps);
     }
 
     private static String title(PlanContext now, Member member) {

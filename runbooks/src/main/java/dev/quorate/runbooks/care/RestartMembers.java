@@ -46,9 +46,8 @@ public final class RestartMembers extends BuiltInRunbook {
             var order = now.health().voters().stream()
                     .sorted(Comparator.comparing(now::isLeader).thenComparing(Member::where))
                     .toList();
-            return findRefusal(now, order, refusals)
-                    .<Planned>map(refusal -> refusal)
-                    .orElseGet(() -> planFor(now, order, List.of(), refusals));
+            var refusal = findRefusal(now, order, refusals);
+            return refusal.isPresent() ? refusal.get() : planFor(now, order, List.of(), refusals);
         });
     }
 
@@ -75,9 +74,8 @@ public final class RestartMembers extends BuiltInRunbook {
             PlanContext now, List<Member> order, List<MemberRestart> ready, RefusalFactory refusals) {
         if (ready.size() == order.size()) {
             var upgrade = new RollingUpgrade(now, ready);
-            return upgrade.refuseMixedVersions(refusals)
-                    .<Planned>map(refusal -> refusal)
-                    .orElseGet(() -> plan(now, ready, upgrade));
+            var refusal = upgrade.refuseMixedVersions(refusals);
+            return refusal.isPresent() ? refusal.get() : plan(now, ready, upgrade);
         }
         var member = order.get(ready.size());
         var host = member.address();
@@ -89,9 +87,8 @@ public final class RestartMembers extends BuiltInRunbook {
         return LeftoverCleanupPlanner.planOnCleanHost(now, host, refusals, place -> {
             var restart = new MemberRestart(now, member, place);
             var more = Stream.concat(ready.stream(), Stream.of(restart)).toList();
-            return restart.findRefusal(refusals)
-                    .<Planned>map(refusal -> refusal)
-                    .orElseGet(() -> planFor(now, order, more, refusals));
+            var refusal = restart.findRefusal(refusals);
+            return refusal.isPresent() ? refusal.get() : planFor(now, order, more, refusals);
         });
     }
 
@@ -109,14 +106,12 @@ public final class RestartMembers extends BuiltInRunbook {
             steps.addAll(restart.steps(upgrade.becomesFinalWith(restart)));
         }
         // A restart with a larger quota is a cure for NOSPACE, and leaves that alarm raised.
+        var voters = restarts.size();
+        var title = "Verify that all " + voters + " voters are healthy";
         steps.add(
                 now.health().alarms().isEmpty()
-                        ? now.verifyHealth(restarts.size())
-                        : VerifySteps.waitUntil(
-                                now.ask(),
-                                "Verify that all " + restarts.size() + " voters are healthy",
-                                new ClusterCheck.HealthyVoters(restarts.size()),
-                                60));
+                        ? now.verifyHealth(voters)
+                        : VerifySteps.waitUntil(now.ask(), title, new ClusterCheck.HealthyVoters(voters), 60));
         var remarks = new ArrayList<>(upgrade.remarks());
         remarks.add("I stop at the first member that would not come back or does not catch up. Clients that know"
                 + " only one member, as kubeadm's API server does, get no answer while that one restarts.");

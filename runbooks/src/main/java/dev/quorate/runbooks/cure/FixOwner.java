@@ -23,32 +23,26 @@ public final class FixOwner extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return HostRepair.planWith(
-                ask,
-                seen,
-                "change the owner",
-                host -> host.refuseIfUnmounted()
-                        .or(() -> refuseIfNeedless(host))
-                        .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> plan(host)));
+        return HostRepair.planWith(ask, seen, "change the owner", host -> {
+            var refusal = host.refuseIfUnmounted().or(() -> refuseIfNeedless(host));
+            return refusal.isPresent() ? refusal.get() : plan(host);
+        });
     }
 
     private static Optional<Refusal> refuseIfNeedless(HostRepair host) {
         var at = host.at();
+        var refusals = host.refusals();
+        var data = host.place().dataDirectory();
         if (host.wrongOwners().isEmpty()) {
-            return Optional.of(host.refusals()
-                    .refuse(
-                            "I see no file in " + host.place().dataDirectory() + " on " + at
-                                    + " whose owner keeps etcd from it.",
-                            Remedy.diagnose(at)));
+            return Optional.of(refusals.refuse(
+                    "I see no file in " + data + " on " + at + " whose owner keeps etcd from it.",
+                    Remedy.diagnose(at)));
         }
-        return Optional.of(host.place().unit().user())
-                .filter(_ -> host.servesClients())
-                .map(user -> host.refusals()
-                        .refuse(
-                                "etcd on " + at + " serves clients, and this plan would stop it.",
-                                "The owner can be changed while etcd runs. On " + at + ": `chown -hR " + user + ": "
-                                        + host.place().dataDirectory() + "`."));
+        var user = host.place().unit().user();
+        return refusals.refuseIf(
+                host.servesClients(),
+                "etcd on " + at + " serves clients, and this plan would stop it.",
+                "The owner can be changed while etcd runs. On " + at + ": `chown -hR " + user + ": " + data + "`.");
     }
 
     /// Data that must not be started still gets its owner: a new member could not write there either.
@@ -65,11 +59,12 @@ public final class FixOwner extends BuiltInRunbook {
         var remarks =
                 new ArrayList<>(List.of("Files in " + data + " belong to " + String.join(" and ", host.wrongOwners())
                         + ", and etcd runs as " + user + ". `abort` does not change the owner back."));
-        var danger = host.startVerdict() instanceof StartVerdict.Unsafe unsafe
-                ? Optional.of(unsafe)
-                : Optional.<StartVerdict.Unsafe>empty();
-        steps.addAll(danger.isPresent() ? List.of(host.unmaskStep()) : host.compareAndStart());
-        danger.ifPresent(found -> remarks.add(found.why() + " " + found.instead() + " This plan leaves etcd stopped."));
+        if (host.startVerdict() instanceof StartVerdict.Unsafe unsafe) {
+            steps.add(host.unmaskStep());
+            remarks.add(unsafe.why() + " " + unsafe.instead() + " This plan leaves etcd stopped.");
+        } else {
+            steps.addAll(host.compareAndStart());
+        }
         return host.plan("fix owner on " + at, remarks, steps);
     }
 }

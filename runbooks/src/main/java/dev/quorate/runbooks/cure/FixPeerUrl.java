@@ -57,23 +57,24 @@ public final class FixPeerUrl extends BuiltInRunbook {
                             : member.where() + " has never started, so it has no data to keep.",
                     Remedy.ofCommand("Remove it, and add its host again afterwards.", BotCommand.remove(member.id())));
         }
-        return Whereabouts.of(now.seen(), now.health().id(), member)
-                .map(found -> found.peerUrl()
-                        .map(url -> findRefusal(now, refusals, found, url)
-                                .<Planned>map(refusal -> refusal)
-                                .orElseGet(() -> plan(now, found, url)))
-                        .orElseGet(() -> refusals.refuse(
-                                found.unit().name() + " on " + found.host()
-                                        + " advertises no peer URL that it listens on and that other"
-                                        + " hosts can use.",
-                                Remedy.beforeAskingAgain("Set initial-advertise-peer-urls and listen-peer-urls there,"
-                                        + " and run `systemctl daemon-reload`."))))
-                .orElseGet(() -> refusals.refuse(
-                        "I do not see exactly one host with the data of member " + member.id()
-                                + ", so I do not know its real address.",
-                        Remedy.beforeAskingAgain(
-                                "If its host has a new address, put that into the cluster's `endpoints`, and run"
-                                        + " `systemctl reload quorate`.")));
+        var found = Whereabouts.of(now.seen(), now.health().id(), member).orElse(null);
+        if (found == null) {
+            return refusals.refuse(
+                    "I do not see exactly one host with the data of member " + member.id()
+                            + ", so I do not know its real address.",
+                    Remedy.beforeAskingAgain("If its host has a new address, put that into the cluster's `endpoints`,"
+                            + " and run `systemctl reload quorate`."));
+        }
+        var url = found.peerUrl();
+        if (url.isEmpty()) {
+            return refusals.refuse(
+                    found.unit().name() + " on " + found.host()
+                            + " advertises no peer URL that it listens on and that other hosts can use.",
+                    Remedy.beforeAskingAgain("Set initial-advertise-peer-urls and listen-peer-urls there,"
+                            + " and run `systemctl daemon-reload`."));
+        }
+        var refusal = findRefusal(now, refusals, found, url.get());
+        return refusal.isPresent() ? refusal.get() : plan(now, found, url.get());
     }
 
     private static Optional<Refusal> findRefusal(PlanContext now, RefusalFactory refusals, Whereabouts found, Url url) {

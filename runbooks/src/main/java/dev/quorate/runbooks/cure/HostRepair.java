@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
@@ -87,19 +88,7 @@ record HostRepair(
                     stray.host() + " runs a cluster of its own. " + stray.words(),
                     Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(stray.host()) + " first."));
         }
-        return EtcdHost.planOnHost(
-                stray.host(),
-                seen,
-                refusals,
-                place -> new HostRepair(
-                                ask,
-                                seen,
-                                refusals,
-                                place,
-                                stray.member().peerUrls().getFirst(),
-                                stray.health().id(),
-                                Arithmetic.of(stray.health()))
-                        .planIfAllowed(plan));
+        return planForMember(now, seen, refusals, stray.host(), stray.member(), plan);
     }
 
     private static Planned planWithQuorum(
@@ -107,25 +96,29 @@ record HostRepair(
         return switch (MemberResolver.resolve(now)) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> {
-                var url = member.peerUrls().getFirst();
                 var host = Whereabouts.of(now.seen(), now.health().id(), member)
                         .map(Whereabouts::host)
-                        .orElse(url.address());
-                yield EtcdHost.planOnHost(
-                        host,
-                        now.seen(),
-                        refusals,
-                        place -> new HostRepair(
-                                        now.ask(),
-                                        now.seen(),
-                                        refusals,
-                                        place,
-                                        url,
-                                        now.health().id(),
-                                        Arithmetic.of(now.health()))
-                                .planIfAllowed(plan));
+                        .orElse(member.peerUrls().getFirst().address());
+                yield planForMember(now, now.seen(), refusals, host, member, plan);
             }
         };
+    }
+
+    /// `seen` is the whole observation, of which `now` leaves out a stray member.
+    private static Planned planForMember(
+            PlanContext now,
+            ClusterState seen,
+            RefusalFactory refusals,
+            Address host,
+            Member member,
+            Function<HostRepair, Planned> plan) {
+        return EtcdHost.planOnHost(host, seen, refusals, place -> {
+            var url = member.peerUrls().getFirst();
+            var members = Arithmetic.of(now.health());
+            return new HostRepair(
+                            now.ask(), seen, refusals, place, url, now.health().id(), members)
+                    .planIfAllowed(plan);
+        });
     }
 
     private static Planned planWithoutQuorum(
@@ -146,25 +139,18 @@ record HostRepair(
                             + " of this cluster.",
                     "Use one of the addresses that `health` shows.");
         }
-        return EtcdHost.planOnHost(
-                named.getFirst(),
-                seen,
-                refusals,
-                place -> lost.clusterId()
-                        .map(id -> new HostRepair(
-                                        ask,
-                                        seen,
-                                        refusals,
-                                        place,
-                                        lost.peerUrl(place),
-                                        id,
-                                        countRunningAsHealthy(lost.votingSeats(), seen, place, id))
-                                .planIfAllowed(plan))
-                        .orElseGet(() -> refusals.refuse(
-                                "There is no quorum, and the hosts do not show one cluster id. So I cannot tell whose"
-                                        + " data is on "
-                                        + place.address() + ".",
-                                Remedy.diagnose().withCaution("Start nothing."))));
+        return EtcdHost.planOnHost(named.getFirst(), seen, refusals, place -> {
+            var id = lost.clusterId();
+            if (id.isEmpty()) {
+                return refusals.refuse(
+                        "There is no quorum, and the hosts do not show one cluster id. So I cannot tell whose data is"
+                                + " on " + place.address() + ".",
+                        Remedy.diagnose().withCaution("Start nothing."));
+            }
+            var members = countRunningAsHealthy(lost.votingSeats(), seen, place, id.get());
+            return new HostRepair(ask, seen, refusals, place, lost.peerUrl(place), id.get(), members)
+                    .planIfAllowed(plan);
+        });
     }
 
     private static Arithmetic countRunningAsHealthy(

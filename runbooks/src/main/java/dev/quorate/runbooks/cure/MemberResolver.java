@@ -13,16 +13,15 @@ final class MemberResolver {
     static Target.Meaning resolve(PlanContext now) {
         var target = now.ask().target("X");
         var listed = target.in(now.health(), now.hostNames());
-        return listed instanceof Target.One
-                ? listed
-                : now.health().members().stream()
-                        .flatMap(member ->
-                                Whereabouts.of(now.seen(), now.health().id(), member).stream())
-                        .filter(found -> found.host().value().equalsIgnoreCase(target.word())
-                                || target.word()
-                                        .equalsIgnoreCase(now.hostNames().get(found.host())))
-                        .findFirst()
-                        .<Target.Meaning>map(found -> new Target.One(found.member()))
-                        .orElse(listed);
+        if (listed instanceof Target.One) {
+            return listed;
+        }
+        return now.health().members().stream()
+                .flatMap(member -> Whereabouts.of(now.seen(), now.health().id(), member).stream())
+                .filter(found -> found.host().value().equalsIgnoreCase(target.word())
+                        || target.word().equalsIgnoreCase(now.hostNames().get(found.host())))
+                .findFirst()
+                .<Target.Meaning>map(found -> new Target.One(found.member()))
+                .orElse(listed);
     }
 }

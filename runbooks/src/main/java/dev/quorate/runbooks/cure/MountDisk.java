@@ -30,16 +30,13 @@ public final class MountDisk extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return HostRepair.planWith(
-                ask,
-                seen,
-                "mount a disk",
-                host -> refuseIfAllMounted(host)
-                        .or(() -> refuseMissingDevice(host))
-                        .or(() -> refuseDisklessMajority(host))
-                        .or(() -> refuseUsedMountPoint(host))
-                        .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> plan(host)));
+        return HostRepair.planWith(ask, seen, "mount a disk", host -> {
+            var refusal = refuseIfAllMounted(host)
+                    .or(() -> refuseMissingDevice(host))
+                    .or(() -> refuseDisklessMajority(host))
+                    .or(() -> refuseUsedMountPoint(host));
+            return refusal.isPresent() ? refusal.get() : plan(host);
+        });
     }
 
     /// An outer mount would hide an inner one, so it comes first.
@@ -50,13 +47,9 @@ public final class MountDisk extends BuiltInRunbook {
     }
 
     private static Optional<Refusal> refuseIfAllMounted(HostRepair host) {
-        return Optional.of(host.at())
-                .filter(_ -> absentMounts(host).isEmpty())
-                .map(at -> host.refusals()
-                        .refuse(
-                                "Neither /etc/fstab nor a mount unit on " + at + " has an unmounted disk for "
-                                        + host.place().dataDirectory() + ".",
-                                Remedy.diagnose(at)));
+        var why = "Neither /etc/fstab nor a mount unit on " + host.at() + " has an unmounted disk for "
+                + host.place().dataDirectory() + ".";
+        return host.refusals().refuseIf(absentMounts(host).isEmpty(), why, Remedy.diagnose(host.at()));
     }
 
     private static Optional<Refusal> refuseMissingDevice(HostRepair host) {
@@ -100,17 +93,12 @@ public final class MountDisk extends BuiltInRunbook {
         var isOurs = Lineage.logOn(host.place().host())
                 .filter(host.cluster()::equals)
                 .isPresent();
-        return Optional.of(mount)
-                .filter(_ -> host.servesClients() || (hasKeys && isOurs))
-                .map(_ -> host.refusals()
-                        .refuse(
-                                "etcd on " + at + " has data of this cluster in the folder below " + mount.directory()
-                                        + ". The mount would hide it, and the disk may lack those writes.",
-                                "If the disk is not used any more, take it out of " + mount.source()
-                                        + ". To use it, run `"
-                                        + host.place().unit().stopCommand() + "` on " + at
-                                        + " when the cluster can spare it, then `" + mount.command()
-                                        + "`. Do not start etcd; ask " + BotCommand.diagnose(at) + "."));
+        var why = "etcd on " + at + " has data of this cluster in the folder below " + mount.directory()
+                + ". The mount would hide it, and the disk may lack those writes.";
+        var instead = "If the disk is not used any more, take it out of " + mount.source() + ". To use it, run `"
+                + host.place().unit().stopCommand() + "` on " + at + " when the cluster can spare it, then `"
+                + mount.command() + "`. Do not start etcd; ask " + BotCommand.diagnose(at) + ".";
+        return host.refusals().refuseIf(host.servesClients() || (hasKeys && isOurs), why, instead);
     }
 
     private static Plan plan(HostRepair host) {

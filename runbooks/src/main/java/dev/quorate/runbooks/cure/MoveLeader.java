@@ -37,7 +37,8 @@ public final class MoveLeader extends BuiltInRunbook {
     }
 
     private static Planned planFor(PlanContext now, Member next) {
-        return findRefusal(now, next).<Planned>map(refusal -> refusal).orElseGet(() -> plan(now, next));
+        var refusal = findRefusal(now, next);
+        return refusal.isPresent() ? refusal.get() : plan(now, next);
     }
 
     private static Optional<Refusal> findRefusal(PlanContext now, Member next) {

@@ -23,28 +23,22 @@ public final class StartMember extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return HostRepair.planWith(
-                ask,
-                seen,
-                "start etcd",
-                host -> refuseIfRunning(host)
-                        .or(host::refuseIfUnmounted)
-                        .or(() -> refuseWrongOwner(host))
-                        .or(() -> refuseUnsafeStart(host))
-                        .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> host.plan("start member " + host.at(), List.of(), steps(host))));
+        return HostRepair.planWith(ask, seen, "start etcd", host -> {
+            var refusal = refuseIfRunning(host)
+                    .or(host::refuseIfUnmounted)
+                    .or(() -> refuseWrongOwner(host))
+                    .or(() -> refuseUnsafeStart(host));
+            return refusal.isPresent() ? refusal.get() : host.plan("start member " + host.at(), List.of(), steps(host));
+        });
     }
 
     private static Optional<Refusal> refuseIfRunning(HostRepair host) {
-        return Optional.of(host.at())
-                .filter(_ -> host.place().unit().running() || host.servesClients())
-                .map(at -> host.refusals()
-                        .refuse(
-                                "etcd runs on " + at + " already.",
-                                host.servesClients()
-                                        ? Remedy.ofCommand("You can restart it.", BotCommand.restart(at))
-                                        : Remedy.unlessDiagnosed(
-                                                "Ask " + BotCommand.diagnose(at) + " to see why it does not serve.")));
+        var at = host.at();
+        var remedy = host.servesClients()
+                ? Remedy.ofCommand("You can restart it.", BotCommand.restart(at))
+                : Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(at) + " to see why it does not serve.");
+        var runs = host.place().unit().running() || host.servesClients();
+        return host.refusals().refuseIf(runs, "etcd runs on " + at + " already.", remedy);
     }
 
     private static Optional<Refusal> refuseUnsafeStart(HostRepair host) {
@@ -57,14 +51,10 @@ public final class StartMember extends BuiltInRunbook {
     }
 
     private static Optional<Refusal> refuseWrongOwner(HostRepair host) {
-        return Optional.of(host.wrongOwners())
-                .filter(owners -> !owners.isEmpty())
-                .map(owners -> host.refusals()
-                        .refuse(
-                                "The data on " + host.at() + " belongs to " + String.join(" and ", owners)
-                                        + ", and etcd runs as "
-                                        + host.place().unit().user() + ".",
-                                Remedy.ofCommand(BotCommand.fixOwner(host.at()))));
+        var owners = host.wrongOwners();
+        var why = "The data on " + host.at() + " belongs to " + String.join(" and ", owners) + ", and etcd runs as "
+                + host.place().unit().user() + ".";
+        return host.refusals().refuseIf(!owners.isEmpty(), why, Remedy.ofCommand(BotCommand.fixOwner(host.at())));
     }
 
     /// A unit that waits for its next restart is stopped first, so that it cannot start before the comparison.

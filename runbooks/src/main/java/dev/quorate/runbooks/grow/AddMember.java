@@ -9,10 +9,12 @@ import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
+import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Makes a voter of a host that was never a member: its unit is installed and configured and has no data.
 /// Source: etcd's
@@ -36,20 +38,15 @@ public final class AddMember extends BuiltInRunbook {
 
     private static Planned planFor(PlanContext now, String name, Address address) {
         var refusals = new RefusalFactory("I did not plan to add " + name + " at " + address + ".");
-        return refuseTakenName(now, refusals, name)
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> new JoinPlanner(now, refusals, address)
-                        .planJoin(
-                                Optional.of(name),
-                                joining -> GrowthPlanner.planUnlessProxy(
-                                        refusals,
-                                        joining,
-                                        _ -> GrowthPlanner.plan(
-                                                now,
-                                                "add member " + name + " at " + address + " in "
-                                                        + now.ask().cluster(),
-                                                GrowthPlanner.remarkOnRename(joining, name),
-                                                List.of(joining)))));
+        var refusal = refuseTakenName(now, refusals, name);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var title = "add member " + name + " at " + address + " in " + now.ask().cluster();
+        Function<JoinSteps, Planned> plan = joining ->
+                GrowthPlanner.plan(now, title, GrowthPlanner.remarkOnRename(joining, name), List.of(joining));
+        return new JoinPlanner(now, refusals, address)
+                .planJoin(Optional.of(name), joining -> GrowthPlanner.planUnlessProxy(refusals, joining, plan));
     }
 
     private static Optional<Refusal> refuseTakenName(PlanContext now, RefusalFactory refusals, String name) {

@@ -26,11 +26,10 @@ public final class PromoteMember extends BuiltInRunbook {
     private static Planned planFor(PlanContext now, Member learner) {
         var refusals = new RefusalFactory("I did not plan to promote " + learner.where() + ".");
         var url = learner.peerUrls().getFirst();
-        return refusals.refuseIf(
+        var refusal = refusals.refuseIf(
                         learner.voter(), learner.where() + " is already a voter.", "Ask `members` to see who votes.")
                 .or(() -> new LearnerPromotion(now, refusals).refuseIfNotReady(learner))
-                .or(() -> refusals.checkChange(new Change.Promote(url), now.health(), url))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> LearnerPromotion.plan(now, learner));
+                .or(() -> refusals.checkChange(new Change.Promote(url), now.health(), url));
+        return refusal.isPresent() ? refusal.get() : LearnerPromotion.plan(now, learner);
     }
 }

@@ -29,20 +29,16 @@ public final class PromoteProxy extends BuiltInRunbook {
 
     private static Planned planFor(PlanContext now, Address address) {
         var refusals = new RefusalFactory("I did not plan to promote " + address + ".");
-        var joiningHost = new JoinPlanner(now, refusals, address);
-        return joiningHost.planJoin(
-                Optional.empty(),
-                joining -> JoinPlanner.explainNotAProxy(joining.place())
-                        .<Planned>map(why -> refusals.refuse(
-                                why,
-                                Remedy.ofCommand(
-                                        "A host that was never a member is added instead.",
-                                        BotCommand.add(address, now.seen()))))
-                        .orElseGet(() -> GrowthPlanner.plan(
-                                now,
-                                "promote proxy " + address + " in " + now.ask().cluster(),
-                                List.of("Clients of the proxy at " + address
-                                        + " get no answer until it has started as a member."),
-                                List.of(joining))));
+        return new JoinPlanner(now, refusals, address).planJoin(Optional.empty(), joining -> {
+            var why = JoinPlanner.explainNotAProxy(joining.place());
+            if (why.isPresent()) {
+                var add = BotCommand.add(address, now.seen());
+                return refusals.refuse(
+                        why.get(), Remedy.ofCommand("A host that was never a member is added instead.", add));
+            }
+            var title = "promote proxy " + address + " in " + now.ask().cluster();
+            var remark = "Clients of the proxy at " + address + " get no answer until it has started as a member.";
+            return GrowthPlanner.plan(now, title, List.of(remark), List.of(joining));
+        });
     }
 }

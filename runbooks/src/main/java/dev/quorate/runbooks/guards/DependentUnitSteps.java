@@ -48,18 +48,17 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
     }
 
     static Plan addTo(ClusterState seen, Plan plan) {
-        var pass = new DependentUnitSteps(
-                plan,
-                plan.steps().stream()
-                        .flatMap(step -> step.effects().host().stream())
-                        .distinct()
-                        .sorted()
-                        .map(at -> new HostDependents(
-                                at,
-                                DependentUnits.findOnHost(at, seen),
-                                findLastStep(plan, at, Effects::stops),
-                                findLastStep(plan, at, Effects::runsUnit)))
-                        .toList());
+        var hosts = plan.steps().stream()
+                .flatMap(step -> step.effects().host().stream())
+                .distinct()
+                .sorted()
+                .map(at -> new HostDependents(
+                        at,
+                        DependentUnits.findOnHost(at, seen),
+                        findLastStep(plan, at, Effects::stops),
+                        findLastStep(plan, at, Effects::runsUnit)))
+                .toList();
+        var pass = new DependentUnitSteps(plan, hosts);
         return plan.with(pass.steps()).withMoreRemarks(pass.riskRemarks()).withMoreRemarks(pass.followUpRemarks());
     }
 

@@ -158,17 +158,7 @@ public final class HostGuards {
     /// Checks that the data directory can be set aside as a whole.
     public Optional<Refusal> checkDataDirectory() {
         var log = unit.setting("ETCD_WAL_DIR").filter(path -> !path.isEmpty());
-        if (log.isPresent()
-                && (unit.onHost("ETCD_WAL_DIR")
-                                .filter(path -> path.matches("(/\\w[\\w.@:+-]*){2,}"))
-                                .isEmpty()
-                        || unit.walDirectory()
-                                .filter(path -> path.contains("/member/"))
-                                .isPresent()
-                        || host.facts()
-                                .etcdVersion()
-                                .filter(version -> version.generation() == Generation.V2)
-                                .isPresent())) {
+        if (log.isPresent() && !canMoveSeparateWal()) {
             return Optional.of(refusals.refuse(
                     "etcd on " + host.address() + " keeps its WAL in " + log.get()
                             + ", which I cannot set aside together with its data. I can move a separate WAL"
@@ -177,7 +167,7 @@ public final class HostGuards {
                             + ", stop etcd and move the WAL into such a subfolder, for example"
                             + " /wal/etcd. Set `ETCD_WAL_DIR=/wal/etcd`.")));
         }
-        var data = host.facts().data();
+        var data = host.data();
         return refusals.refuseIf(
                 data.isEmpty() || !data.get().path().startsWith("/"),
                 "The settings of " + unit.name() + " on " + host.address() + " name no absolute data directory.",
@@ -188,6 +178,14 @@ public final class HostGuards {
                                 : "Write `Environment=ETCD_DATA_DIR=PATH` with the path that etcd uses now into a"
                                         + " drop-in, and take any --data-dir out of "
                                         + unit.script() + "."));
+    }
+
+    private boolean canMoveSeparateWal() {
+        var folder = unit.onHost("ETCD_WAL_DIR");
+        var version = host.facts().etcdVersion();
+        return folder.filter(path -> path.matches("(/\\w[\\w.@:+-]*){2,}")).isPresent()
+                && unit.walDirectory().filter(path -> path.contains("/member/")).isEmpty()
+                && version.filter(etcd -> etcd.generation() == Generation.V2).isEmpty();
     }
 
     /// Checks that the unit's settings serve this cluster's endpoint on the host. Two clusters may share hosts, and we
@@ -214,8 +212,7 @@ public final class HostGuards {
     boolean holdsObsoleteLog() {
         return seen.health() instanceof ClusterHealth.Clear health
                 && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered
-                && host.facts()
-                        .data()
+                && host.data()
                         .filter(data -> data.end().isPresent())
                         .flatMap(HostView.DataDirectory::wal)
                         .filter(log -> log.cluster().equals(health.id())
@@ -239,25 +236,21 @@ public final class HostGuards {
     /// Checks that this unit runs the member that the others know at `peer`. A stopped unit was found only by its
     /// name, and the member may use another unit. Without a log, the settings must prove it.
     public Optional<Refusal> checkRunsMember(Url peer) {
-        return findUsedLog().isPresent()
-                ? Optional.empty()
-                : ListenUrlValidator.explainUnreachable(unit, peer)
-                        .map(problem -> refusals.refuse(
-                                unit.name() + " on " + host.address()
-                                        + " may not be this member's unit. Its data directory has no write-ahead log,"
-                                        + " and the unit "
-                                        + problem + ".",
-                                Remedy.beforeAskingAgain(
-                                        "If another unit ran this member, repair it by hand. If not, correct the"
-                                                + " settings of "
-                                                + unit.name() + ", and run `systemctl daemon-reload`.")));
+        if (findUsedLog().isPresent()) {
+            return Optional.empty();
+        }
+        return ListenUrlValidator.explainUnreachable(unit, peer)
+                .map(problem -> refusals.refuse(
+                        unit.name() + " on " + host.address() + " may not be this member's unit. Its data directory"
+                                + " has no write-ahead log, and the unit " + problem + ".",
+                        Remedy.beforeAskingAgain("If another unit ran this member, repair it by hand. If not, correct"
+                                + " the settings of " + unit.name() + ", and run `systemctl daemon-reload`.")));
     }
 
     /// Leaves out a log that never had a leader and whose database never had a key. A wiped member writes such a log
     /// when it starts from a static list, under whatever ids that list gives it.
     private Optional<HostView.WalIdentity> findUsedLog() {
-        return host.facts()
-                .data()
+        return host.data()
                 .filter(data -> data.end().filter(end -> end.term() <= 1).isEmpty()
                         || data.database()
                                 .filter(stored -> stored.revision() <= 1)
@@ -267,9 +260,7 @@ public final class HostGuards {
 
     /// Checks that the host has no log, so it has never been a member of any cluster.
     public Optional<Refusal> checkHasNoLog() {
-        return host.facts()
-                .data()
-                .flatMap(HostView.DataDirectory::wal)
+        return host.wal()
                 .map(wal -> refusals.refuse(
                         describeLogOwner(wal) + ". A new member must start without data.",
                         Remedy.beforeAskingAgain(
@@ -278,8 +269,8 @@ public final class HostGuards {
     }
 
     private String describeLogOwner(HostView.WalIdentity wal) {
-        return host.facts().data().orElseThrow().path() + " on " + host.address() + " holds the log of member "
-                + wal.member() + " of cluster " + wal.cluster();
+        return host.data().orElseThrow().path() + " on " + host.address() + " holds the log of member " + wal.member()
+                + " of cluster " + wal.cluster();
     }
 
     /// Checks the space for a database whose size differs from the cluster's.

@@ -49,10 +49,8 @@ public final class HostWarnings {
             remarks.add("The clock of " + host.address() + " is off by "
                     + host.facts().skew().toMillis() + " ms.");
         }
-        if (host.unit()
-                .flatMap(facts -> facts.setting("ETCD_STRICT_RECONFIG_CHECK"))
-                .filter("false"::equals)
-                .isPresent()) {
+        var strict = host.unit().flatMap(facts -> facts.setting("ETCD_STRICT_RECONFIG_CHECK"));
+        if (strict.equals(Optional.of("false"))) {
             remarks.add("strict-reconfig-check is off on " + host.address()
                     + ", so etcd would not stop an unsafe change. I still check each change myself.");
         }

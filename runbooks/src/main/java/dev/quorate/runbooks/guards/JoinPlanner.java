@@ -12,6 +12,7 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -19,15 +20,16 @@ import java.util.function.Function;
 public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address address) {
     /// Returns the plan in which the host joins, or a refusal.
     public Planned planJoin(Optional<String> name, Function<JoinSteps, Planned> plan) {
-        return refuseIfMember()
+        var refusal = refuseIfMember()
                 .or(() -> new RootCauseGuards(refusals, now.seen()).checkCluster())
                 .or(this::refuseUnsafeSecondVoter)
                 .or(this::checkClusterHealth)
                 .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals)
-                        .map(hands -> hands.addMember(now, address, name.orElse(address.value()))))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> LeftoverCleanupPlanner.planOnCleanHost(
-                        now, address, refusals, place -> planOnHost(place, name, plan)));
+                        .map(hands -> hands.addMember(now, address, name.orElse(address.value()))));
+        return refusal.isPresent()
+                ? refusal.get()
+                : LeftoverCleanupPlanner.planOnCleanHost(
+                        now, address, refusals, place -> planOnHost(place, name, plan));
     }
 
     private Optional<Refusal> refuseIfMember() {
@@ -80,27 +82,22 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
 
     private Planned planOnHost(EtcdHost place, Optional<String> name, Function<JoinSteps, Planned> plan) {
         var guards = new HostGuards(refusals, now.seen(), place);
-        return new RootCauseGuards(refusals, now.seen())
-                .checkHost(place)
+        var causes = new RootCauseGuards(refusals, now.seen());
+        var refusal = causes.checkHost(place)
                 .or(() -> new DataLossGuards(refusals, now).refuseIfUniqueData(address))
-                .or(() -> guards.holdsObsoleteLog()
-                        ? Optional.empty()
-                        : new RootCauseGuards(refusals, now.seen()).refuseRemovedMember(now, place.host()))
+                .or(() -> guards.holdsObsoleteLog() ? Optional.empty() : causes.refuseRemovedMember(now, place.host()))
                 .or(guards::checkUnit)
                 .or(guards::checkDataDirectory)
                 .or(() -> guards.holdsObsoleteLog() ? Optional.empty() : guards.checkHasNoLog())
                 .or(guards::checkSpace)
                 .or(() -> checkListenUrls(place))
-                .or(() -> refusePermanentProxy(place))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> PlanPipeline.planJoin(
-                        now,
-                        refusals,
-                        place,
-                        now.health().members(),
-                        now.peerUrlAt(address),
-                        name.orElseGet(() -> place.unit().memberName()),
-                        plan));
+                .or(() -> refusePermanentProxy(place));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var memberName = name.orElseGet(() -> place.unit().memberName());
+        return PlanPipeline.planJoin(
+                now, refusals, place, now.health().members(), now.peerUrlAt(address), memberName, plan);
     }
 
     /// Checks that the permanent settings suit a member: the URLs it listens on and those it advertises.
@@ -133,12 +130,11 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
     /// Returns why the host is not a proxy, or empty if it is one.
     public static Optional<String> explainNotAProxy(EtcdHost place) {
         var data = place.dataFacts();
-        return data.filter(HostView.DataDirectory::hasProxy).isPresent()
-                ? Optional.empty()
-                : Optional.of(place.address() + " is not a proxy: its data directory holds no `proxy`"
-                        + data.filter(found -> !found.entries().isEmpty())
-                                .map(found -> ", but " + String.join(", ", found.entries()))
-                                .orElse("")
-                        + ".");
+        if (data.filter(HostView.DataDirectory::hasProxy).isPresent()) {
+            return Optional.empty();
+        }
+        var entries = data.map(HostView.DataDirectory::entries).orElse(List.of());
+        return Optional.of(place.address() + " is not a proxy: its data directory holds no `proxy`"
+                + (entries.isEmpty() ? "" : ", but " + String.join(", ", entries)) + ".");
     }
 }

@@ -39,11 +39,8 @@ public record LearnerPromotion(PlanContext now, RefusalFactory refusals) {
 
     /// Returns why the learner cannot be promoted yet, and what helps.
     public Optional<Refusal> refuseIfNotReady(Member learner) {
-        return isInSync(learner)
-                ? Optional.empty()
-                : Optional.of(refusals.refuse(
-                        "The learner " + learner.where() + " is not ready: " + describeState(learner) + ".",
-                        chooseRemedy(learner)));
+        var why = "The learner " + learner.where() + " is not ready: " + describeState(learner) + ".";
+        return isInSync(learner) ? Optional.empty() : Optional.of(refusals.refuse(why, chooseRemedy(learner)));
     }
 
     public static Check caughtUpCheck(Member learner) {

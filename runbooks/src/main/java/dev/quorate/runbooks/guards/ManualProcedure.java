@@ -86,7 +86,7 @@ public final class ManualProcedure {
                 .toList();
         var settings = new BootstrapSettings(others, own, List.of(url)).settings();
         settings.put("ETCD_NAME", own);
-        addHostCommand(url.address(), ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen)));
+        addHostCommand(url.address(), moveAsideCommand());
         addEtcdctlCommand(
                 now, "member add " + own + " --learner --peer-urls=" + url, ". Repeat it on \"unhealthy cluster\"");
         addCommandVariants(
@@ -114,7 +114,7 @@ public final class ManualProcedure {
         var at = member.address();
         addBotCommand("save snapshot");
         addEtcdctlCommand(now, "member remove " + member.id(), "");
-        addHostCommand(at, ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen)));
+        addHostCommand(at, moveAsideCommand());
         addCommandVariants(at, "down && " + ManualShellCommands.PARK, "type `systemctl disable $UNIT`");
         return toRefusal("Ask me for its health afterwards.");
     }
@@ -136,21 +136,21 @@ public final class ManualProcedure {
     /// `voters`: as a member without quorum lists them; none where none answers.
     public Refusal recoverCluster(String word, List<Member> voters) {
         var seats = listPeers(voters);
-        var named = seats.stream().filter(knownPeer -> knownPeer.isNamed(word)).findFirst();
+        var named = seats.stream().filter(peer -> peer.isNamed(word)).findFirst();
         if (named.isEmpty()) {
             return refusals.refuse("There is no member at " + word + ".", "Name one of " + listHosts(seats) + ".");
         }
         var from = named.get().host();
-        return refuseIfBehind(named.get())
-                .filter(_ -> SplitBrain.detect(seen).isEmpty())
-                .orElseGet(() -> {
-                    addRecoverySteps(from, seats);
-                    return toRefusal(
-                            "Writes that never reached " + from
-                                    + " will be lost. By hand, the last writes before the failure can be lost too;"
-                                    + " with an SSH login I would keep them. ",
-                            "");
-                });
+        var refusal = refuseIfBehind(named.get());
+        if (refusal.isPresent() && SplitBrain.detect(seen).isEmpty()) {
+            return refusal.get();
+        }
+        addRecoverySteps(from, seats);
+        return toRefusal(
+                "Writes that never reached " + from
+                        + " will be lost. By hand, the last writes before the failure can be"
+                        + " lost too; with an SSH login I would keep them. ",
+                "");
     }
 
     private Optional<Refusal> refuseIfBehind(KnownPeer from) {
@@ -174,9 +174,8 @@ public final class ManualProcedure {
     private void addStopSteps(Address from, List<KnownPeer> seats) {
         if (SplitBrain.detect(seen).isPresent()) {
             seats.stream()
-                    .filter(knownPeer -> !knownPeer.host().equals(from))
-                    .forEach(knownPeer -> addHostCommand(
-                            knownPeer.host(), ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen))));
+                    .filter(peer -> !peer.host().equals(from))
+                    .forEach(peer -> addHostCommand(peer.host(), moveAsideCommand()));
             return;
         }
         lines.add("If most members still have their data, repair the network or start them, and stop here");
@@ -207,30 +206,28 @@ public final class ManualProcedure {
         addCommandVariants(
                 from, "down && " + ManualShellCommands.EDIT_BACK + " && up", "take both back, and type `down && up`");
         seats.stream()
-                .filter(knownPeer -> !knownPeer.host().equals(from))
-                .forEach(knownPeer -> addBotCommand("add member " + knownPeer.name() + " at " + knownPeer.host()));
+                .filter(peer -> !peer.host().equals(from))
+                .forEach(peer -> addBotCommand("add member " + peer.name() + " at " + peer.host()));
     }
 
     public Refusal restoreCluster(Snapshot snapshot, List<Member> voters, List<Target> lost, List<String> warnings) {
         var all = listPeers(voters);
         var seats = all.stream()
-                .filter(knownPeer -> lost.stream().noneMatch(target -> knownPeer.isNamed(target.word())))
+                .filter(peer -> lost.stream().noneMatch(target -> peer.isNamed(target.word())))
                 .toList();
         if (seats.isEmpty() || seats.size() + lost.size() != all.size()) {
             return refusals.refuse(
                     "`lost` must name some of the members, each once: " + listHosts(all) + ".",
                     Remedy.beforeAskingAgain("Correct it."));
         }
-        var list = seats.stream()
-                .map(knownPeer -> knownPeer.name() + "=" + knownPeer.peer())
-                .collect(Collectors.joining(","));
+        var list =
+                seats.stream().map(peer -> peer.name() + "=" + peer.peerUrl()).collect(Collectors.joining(","));
         var fresh = "$DATA/new." + FileTimestamp.suffix(seen);
         if (seen.health() instanceof ClusterHealth.Clear health) {
             addBotCommand("save snapshot");
             seats.stream()
-                    .filter(knownPeer ->
-                            health.healthyVoters().stream().noneMatch(voter -> voter.isAt(knownPeer.host())))
-                    .forEach(knownPeer -> addRevisionCheck(health, knownPeer.host()));
+                    .filter(peer -> health.healthyVoters().stream().noneMatch(voter -> voter.isAt(peer.host())))
+                    .forEach(peer -> addRevisionCheck(health, peer.host()));
             lines.add("On " + listHosts(seats) + ": `down`. The outage begins here");
         } else {
             lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.REVISION
@@ -239,11 +236,11 @@ public final class ManualProcedure {
                     + " off and stay off");
         }
         lines.add("Copy " + snapshot.path() + " from my machine to $DATA/snapshot.db on these hosts");
-        seats.forEach(knownPeer -> addHostCommand(
-                knownPeer.host(),
-                ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen))
+        seats.forEach(peer -> addHostCommand(
+                peer.host(),
+                moveAsideCommand()
                         + " && tool etcdutl snapshot restore $DATA/snapshot.db --data-dir "
-                        + fresh + " --name " + knownPeer.name() + " --initial-advertise-peer-urls " + knownPeer.peer()
+                        + fresh + " --name " + peer.name() + " --initial-advertise-peer-urls " + peer.peerUrl()
                         + " --initial-cluster " + list + " --initial-cluster-token " + FileTimestamp.suffix(seen)
                         + " --bump-revision 1000000000 --mark-compacted && chown -R --reference=$DATA " + fresh
                         + " && mv -T " + fresh + "/member $DATA/member && rmdir " + fresh));
@@ -260,14 +257,20 @@ public final class ManualProcedure {
                         + " all clients afterwards.");
     }
 
-    private record KnownPeer(String name, Url peer, List<Url> clients) {
+    private record KnownPeer(String name, Url peerUrl, List<Url> clients) {
+        static KnownPeer of(Member member) {
+            var name =
+                    Address.isValid(member.name()) ? member.name() : member.id().hex();
+            return new KnownPeer(name, member.peerUrls().getFirst(), member.clientUrls());
+        }
+
         Address host() {
-            return peer.address();
+            return peerUrl.address();
         }
 
         boolean isNamed(String word) {
             return name.equals(word)
-                    || peer.host().equals(word)
+                    || peerUrl.host().equals(word)
                     || clients.stream().anyMatch(url -> url.host().equals(word));
         }
     }
@@ -280,18 +283,11 @@ public final class ManualProcedure {
                         .map(url -> new KnownPeer(url.host(), new Url(url.scheme(), url.host(), 2380), List.of()))
                         .distinct()
                         .toList()
-                : voters.stream()
-                        .map(member -> new KnownPeer(
-                                Address.isValid(member.name())
-                                        ? member.name()
-                                        : member.id().hex(),
-                                member.peerUrls().getFirst(),
-                                member.clientUrls()))
-                        .toList();
+                : voters.stream().map(KnownPeer::of).toList();
     }
 
     private static String listHosts(List<KnownPeer> seats) {
-        return seats.stream().map(knownPeer -> knownPeer.host().value()).collect(Collectors.joining(", "));
+        return seats.stream().map(peer -> peer.host().value()).collect(Collectors.joining(", "));
     }
 
     private static String describeSettings(SortedMap<String, String> settings) {
@@ -305,6 +301,10 @@ public final class ManualProcedure {
                 .orElse(seen.answered().getFirst())
                 .endpoint();
         lines.add("On " + via.address() + ": `tool etcdctl --endpoints=" + via + " " + words + "`" + note);
+    }
+
+    private String moveAsideCommand() {
+        return ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen));
     }
 
     private void addHostCommand(Address host, String command) {
@@ -339,18 +339,11 @@ public final class ManualProcedure {
                         + " later steps use. With kubeadm type `"
                         + ManualShellCommands.kubeadmPreamble(tls) + "`. With a unit, put your own values into `"
                         + ManualShellCommands.unitPreamble(tls) + "`");
-        return refusals.refuse(
-                WHY,
-                (loss
-                                        + "These steps do it by hand and delete nothing. Stop if one fails. Do not use"
-                                        + " them if etcd runs with --wal-dir. "
-                                        + (anyMemberRuns(version -> version.isAtLeast(3, 6, 0))
-                                                ? ""
-                                                : "Where there is no etcdutl, type etcdctl in its place. ")
-                                        + note)
-                                .strip()
-                        + IntStream.range(0, lines.size())
-                                .mapToObj(at -> "\n" + (at + 1) + ". " + lines.get(at) + ".")
-                                .collect(Collectors.joining()));
+        var hasEtcdutl = anyMemberRuns(version -> version.isAtLeast(3, 6, 0));
+        var intro = loss + "These steps do it by hand and delete nothing. Stop if one fails. Do not use them if etcd"
+                + " runs with --wal-dir. "
+                + (hasEtcdutl ? "" : "Where there is no etcdutl, type etcdctl in its place. ") + note;
+        var numbered = IntStream.range(0, lines.size()).mapToObj(at -> "\n" + (at + 1) + ". " + lines.get(at) + ".");
+        return refusals.refuse(WHY, intro.strip() + numbered.collect(Collectors.joining()));
     }
 }

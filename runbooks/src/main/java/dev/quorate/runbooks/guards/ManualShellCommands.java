@@ -24,15 +24,10 @@ final class ManualShellCommands {
 
     /// Such hosts have etcdctl and etcdutl only in the pod's image.
     static String kubeadmPreamble(boolean tls) {
-        return "DATA=/var/lib/etcd POD=$(ls " + Container.PARKED + " " + Container.MANIFEST + " 2>/dev/null | tail"
-                + " -1); down() { grep -qE"
-                + " \"path: $DATA(,|$)\""
-                + " \"$POD\" || ! echo"
-                + " \"no pod has its data"
-                + " in $DATA\" || return;"
-                + " systemctl stop kubelet"
-                + " && while"
-                + " " + Container.END_POD + "; do sleep 1; done; };"
+        return "DATA=/var/lib/etcd POD=$(ls " + Container.PARKED + " " + Container.MANIFEST + " 2>/dev/null | tail -1);"
+                + " down() { grep -qE \"path: $DATA(,|$)\" \"$POD\""
+                + " || ! echo \"no pod has its data in $DATA\" || return;"
+                + " systemctl stop kubelet && while " + Container.END_POD + "; do sleep 1; done; };"
                 + " up() { systemctl start kubelet; };"
                 + " tool() { ctr -n k8s.io run --rm --net-host --cpu-shares 0"
                 + " --mount type=bind,src=$DATA,dst=$DATA,options=rbind:rw"

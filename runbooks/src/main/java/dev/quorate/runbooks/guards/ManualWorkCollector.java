@@ -9,9 +9,10 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Lets one refusal name several pieces of work by hand. Planning can go on past two obstacles: another version of
 /// etcd, and a reload that systemd is waiting for. Any other obstacle hides those behind it.
@@ -33,15 +34,14 @@ final class ManualWorkCollector {
 
     /// Returns the refusal, with the work that `rest` needs. `rest` was planned as if the obstacle were gone.
     static Refusal addLaterWork(Refusal obstacle, Planned rest, ClusterState seen) {
-        return mergeRefusals(
-                obstacle,
-                rest instanceof Plan plan
-                        ? new StartSafetyReview(seen, plan)
-                                .findUnsafeStart()
-                                .filter(unsafe -> unsafe.reason() == StartVerdict.Reason.SETTINGS)
-                                .<Planned>map(new RefusalFactory(obstacle.what())::unsafeStart)
-                                .orElse(plan)
-                        : rest);
+        if (!(rest instanceof Plan plan)) {
+            return mergeRefusals(obstacle, rest);
+        }
+        return new StartSafetyReview(seen, plan)
+                .findUnsafeStart()
+                .filter(unsafe -> unsafe.reason() == StartVerdict.Reason.SETTINGS)
+                .map(unsafe -> mergeRefusals(obstacle, new RefusalFactory(obstacle.what()).unsafeStart(unsafe)))
+                .orElse(obstacle);
     }
 
     private static Refusal mergeRefusals(Refusal first, Planned next) {
@@ -49,13 +49,10 @@ final class ManualWorkCollector {
                 .map(second -> {
                     var more = second.remedy().cures();
                     var reason = (second.why() + " " + second.remedy().caution()).strip() + " ";
-                    var cures = Stream.of(
-                                    first.remedy().cures().stream(),
-                                    Stream.of(more.getFirst().withPrefix(reason)),
-                                    more.stream().skip(1))
-                            .flatMap(part -> part)
-                            .toList();
-                    return new Refusal(first.what(), first.why(), first.remedy().withCures(cures));
+                    var cures = new ArrayList<>(first.remedy().cures());
+                    cures.add(more.getFirst().withPrefix(reason));
+                    cures.addAll(more.subList(1, more.size()));
+                    return new Refusal(first.what(), first.why(), first.remedy().withCures(List.copyOf(cures)));
                 })
                 .orElse(first);
     }

@@ -36,9 +36,8 @@ public final class PlanPipeline {
                 RefusalFactory.forRequest(ask).unclearCluster(observed);
             case ClusterHealth.Clear health -> {
                 var now = new PlanContext(ask, observed, health);
-                yield refuseIfUnplannable(now)
-                        .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> VersionHazards.applyTo(now, plan.apply(now)));
+                var refusal = refuseIfUnplannable(now);
+                yield refusal.isPresent() ? refusal.get() : VersionHazards.applyTo(now, plan.apply(now));
             }
         });
     }
@@ -103,19 +102,11 @@ public final class PlanPipeline {
                 .toList();
         var lifted = QuotaOverride.ifNeeded(
                 now.seen(), place, now.version(), RaftLogReplay.estimateForJoiner(place.address(), now.seen()));
-        var planned = UnitOverrides.forJoining(
-                        refusals,
-                        place,
-                        new BootstrapSettings(seats, name, List.of(peerUrl)),
-                        lifted,
-                        FileTimestamp.of(now.seen()))
-                .planOrRefuse(overrides -> plan.apply(new JoinSteps(
-                        place,
-                        peerUrl,
-                        now.health().id(),
-                        now.version(),
-                        overrides,
-                        FileTimestamp.suffix(now.seen()))));
+        var bootstrap = new BootstrapSettings(seats, name, List.of(peerUrl));
+        var suffix = FileTimestamp.suffix(now.seen());
+        var planned = UnitOverrides.forJoining(refusals, place, bootstrap, lifted, FileTimestamp.of(now.seen()))
+                .planOrRefuse(overrides ->
+                        plan.apply(new JoinSteps(place, peerUrl, now.health().id(), now.version(), overrides, suffix)));
         var remarked = planned instanceof Plan whole
                 ? whole.remarking(lifted.map(QuotaOverride::remark).stream().toList())
                 : planned;

@@ -30,13 +30,11 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
 
     /// Refuses if the host holds the data of a removed member. Its id never comes back, however often etcd is started.
     public Optional<Refusal> refuseRemovedMember(PlanContext now, HostView.Reached host) {
-        return host.unit()
-                .flatMap(unit -> host.facts()
-                        .data()
-                        .flatMap(data -> data.wal()
-                                .filter(log -> log.cluster().equals(now.health().id())
-                                        && now.health().member(log.member()).isEmpty())
-                                .map(_ -> refuseRemovedMember(host, unit))));
+        return host.wal()
+                .filter(log -> log.cluster().equals(now.health().id())
+                        && now.health().member(log.member()).isEmpty())
+                .flatMap(_ -> host.unit())
+                .map(unit -> refuseRemovedMember(host, unit));
     }
 
     private Refusal refuseRemovedMember(HostView.Reached host, HostView.UnitFacts unit) {

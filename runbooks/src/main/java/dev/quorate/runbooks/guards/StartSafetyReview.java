@@ -44,15 +44,16 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
 
     /// Adds a warning about an unknown version, if the start gate allows the start with that warning.
     private Plan warnOfUnknownVersion() {
-        return startStepNumbers()
-                .flatMap(number -> forecastStart(number) instanceof StartVerdict.Unknown(var why, _)
-                        ? Stream.of(plan.withMoreRemarks(List.of(Remark.of(
-                                        Remark.Kind.UNKNOWN_VERSION, "This plan may end an upgrade. " + why))))
-                                .filter(warned -> new StartSafetyReview(seen, warned).forecastStart(number)
-                                        instanceof StartVerdict.Safe)
-                        : Stream.empty())
-                .findFirst()
-                .orElse(plan);
+        for (var number : startStepNumbers().toList()) {
+            if (forecastStart(number) instanceof StartVerdict.Unknown(var why, _)) {
+                var remark = Remark.of(Remark.Kind.UNKNOWN_VERSION, "This plan may end an upgrade. " + why);
+                var warned = plan.withMoreRemarks(List.of(remark));
+                if (new StartSafetyReview(seen, warned).forecastStart(number) instanceof StartVerdict.Safe) {
+                    return warned;
+                }
+            }
+        }
+        return plan;
     }
 
     /// A plan that stops a serving cluster to change its data must be able to start it again, and no undo ends an
@@ -60,16 +61,12 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
     private Planned reviewFinalUpgrade(RefusalFactory refusals) {
         var needsWayBack = (plan.makesItAnew() || !plan.splitSides().isEmpty())
                 && plan.start().quorum().holds();
-        return startStepNumbers()
-                .filter(_ -> !plan.finishesUpgrade())
-                .<Planned>flatMap(number -> forecastStart(number) instanceof StartVerdict.Final last
-                        ? Stream.of(
-                                needsWayBack
-                                        ? refuseWithoutRollback(last, refusals)
-                                        : announceFinalUpgrade(number, last))
-                        : Stream.empty())
-                .findFirst()
-                .orElse(plan);
+        for (var number : startStepNumbers().toList()) {
+            if (!plan.finishesUpgrade() && forecastStart(number) instanceof StartVerdict.Final last) {
+                return needsWayBack ? refuseWithoutRollback(last, refusals) : announceFinalUpgrade(number, last);
+            }
+        }
+        return plan;
     }
 
     private static Refusal refuseWithoutRollback(StartVerdict.Final last, RefusalFactory refusals) {

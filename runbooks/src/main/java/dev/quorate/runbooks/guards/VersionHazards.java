@@ -31,14 +31,13 @@ public final class VersionHazards {
                 .filter(VersionEffect.RESTART_PANICS::in)
                 .min(Version::compareTo)
                 .filter(_ -> removesVoter(now.health(), plan.steps()));
-        return panicking
-                .filter(_ -> isAllHealthy(now))
-                .<Planned>map(version -> refuseUntilPatched(now, version))
-                .orElseGet(() -> plan.withMoreRemarks(
-                                noteFinalUpgrade(now, plan.steps()).stream().toList())
-                        .remarking(panicking.map(VersionHazards::restartPanicWarning).stream()
-                                .toList())
-                        .remarking(remarks(now.health().versions(), plan.steps())));
+        if (panicking.isPresent() && isAllHealthy(now)) {
+            return refuseUntilPatched(now, panicking.get());
+        }
+        var warning = panicking.map(version -> "WARNING: " + VersionEffect.RESTART_PANICS.words(version));
+        return plan.withMoreRemarks(noteFinalUpgrade(now, plan.steps()).stream().toList())
+                .remarking(warning.stream().toList())
+                .remarking(remarks(now.health().versions(), plan.steps()));
     }
 
     /// etcd raises the cluster's version as soon as the last member that is down or on the old one has left.
@@ -74,10 +73,6 @@ public final class VersionHazards {
                 .map(VersionEffect.PROMOTION_NOT_SAVED::words)
                 .stream()
                 .toList();
-    }
-
-    private static String restartPanicWarning(Version version) {
-        return "WARNING: " + VersionEffect.RESTART_PANICS.words(version);
     }
 
     private static boolean removesVoter(ClusterHealth.Clear health, List<Step> steps) {

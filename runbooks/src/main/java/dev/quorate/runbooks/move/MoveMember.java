@@ -66,22 +66,20 @@ public final class MoveMember extends BuiltInRunbook {
         if (upgrade.isPresent()) {
             return refusals.refuse(upgrade.get().why(), upgrade.get().remedy());
         }
-        if (!now.health().healthy(old) || old.learner()) {
-            return old.learner()
-                    ? refusals.refuse(
-                            old.where() + " is a learner and has no vote to move.",
-                            Remedy.ofCommand("Remove it.", BotCommand.remove(old.address()))
-                                    .thenCommand("Then add the new host.", BotCommand.add(address, now.seen())))
-                    : refusals.refuse(
-                            old.where() + " is not healthy: "
-                                    + (now.health().health().get(old.id()) instanceof ClusterHealth.Down(var why)
-                                            ? why
-                                            : "unknown")
-                                    + ".",
-                            Remedy.ofCommand(BotCommand.diagnose(old.address()))
-                                    .orCommand(
-                                            "If it is dead for good, give its place to the new host.",
-                                            BotCommand.replace(old.address(), address)));
+        if (old.learner()) {
+            return refusals.refuse(
+                    old.where() + " is a learner and has no vote to move.",
+                    Remedy.ofCommand("Remove it.", BotCommand.remove(old.address()))
+                            .thenCommand("Then add the new host.", BotCommand.add(address, now.seen())));
+        }
+        if (!now.health().healthy(old)) {
+            var why = now.health().health().get(old.id()) instanceof ClusterHealth.Down down ? down.why() : "unknown";
+            return refusals.refuse(
+                    old.where() + " is not healthy: " + why + ".",
+                    Remedy.ofCommand(BotCommand.diagnose(old.address()))
+                            .orCommand(
+                                    "If it is dead for good, give its place to the new host.",
+                                    BotCommand.replace(old.address(), address)));
         }
         if (now.nextLeader(old).isEmpty()) {
             return refusals.refuse(
@@ -94,16 +92,15 @@ public final class MoveMember extends BuiltInRunbook {
         if (hands.isPresent()) {
             return hands.get().moveMember(old, address);
         }
-        return LeftoverCleanupPlanner.planOnCleanHost(
-                now,
-                old.address(),
-                refusals,
-                place -> new DataLossGuards(refusals, now)
-                        .refuseIfDataDiffers(old)
-                        .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(old, now.health()))
-                        .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> new JoinPlanner(now, refusals, address)
-                                .planJoin(Optional.empty(), joining -> plan(now, old, place, joining))));
+        return LeftoverCleanupPlanner.planOnCleanHost(now, old.address(), refusals, place -> {
+            var refusal = new DataLossGuards(refusals, now)
+                    .refuseIfDataDiffers(old)
+                    .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(old, now.health()));
+            var planner = new JoinPlanner(now, refusals, address);
+            return refusal.isPresent()
+                    ? refusal.get()
+                    : planner.planJoin(Optional.empty(), joining -> plan(now, old, place, joining));
+        });
     }
 
     /// Every name and address of a host stands for that host, also one that it has only just got.

@@ -101,19 +101,16 @@ public final class HostFileRenderer {
     }
 
     private Optional<Result> refuseWithoutCommonPort(String kind, List<List<Url>> urls) {
-        return Optional.of(urls)
-                .filter(_ -> SchemeAndPort.findCommon(urls).isEmpty())
-                .map(_ -> refuse(
-                        host,
-                        "The members' " + kind
-                                + " URLs have no scheme and port in common, so I cannot tell those of a new one: "
-                                + urls.stream()
-                                        .flatMap(List::stream)
-                                        .map(Url::toString)
-                                        .collect(Collectors.joining(", "))
-                                + ".",
-                        "Write this host's files by hand, with another member's as the model. Then check them with"
-                                + " `quorate check --config FILE FILES`."));
+        if (!SchemeAndPort.findCommon(urls).isEmpty()) {
+            return Optional.empty();
+        }
+        var all = urls.stream().flatMap(List::stream).map(Url::toString).collect(Collectors.joining(", "));
+        return Optional.of(refuse(
+                host,
+                "The members' " + kind + " URLs have no scheme and port in common, so I cannot tell those of a new"
+                        + " one: " + all + ".",
+                "Write this host's files by hand, with another member's as the model. Then check them with"
+                        + " `quorate check --config FILE FILES`."));
     }
 
     private Optional<Result> refuseUnknownVersion() {

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -111,12 +112,12 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     /// id that gives way to another are left out. In a split, people decide that.
     List<SurvivingMember> survivors() {
         var all = hostsWithLog();
+        Predicate<ClusterId> isSuperseded = id ->
+                all.stream().anyMatch(other -> isSupersededBy(id, other.log().cluster(), all));
         return isSplit()
                 ? all
                 : all.stream()
-                        .filter(one -> all.stream()
-                                .noneMatch(other -> isSupersededBy(
-                                        one.log().cluster(), other.log().cluster(), all)))
+                        .filter(one -> !isSuperseded.test(one.log().cluster()))
                         .toList();
     }
 
@@ -211,12 +212,8 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     }
 
     private static boolean holdsLogOf(HostView.Facts facts, Target target) {
-        return facts.data()
-                .flatMap(HostView.DataDirectory::wal)
-                .filter(log -> MemberId.parse(target.word())
-                        .filter(log.member()::equals)
-                        .isPresent())
-                .isPresent();
+        var owner = facts.data().flatMap(HostView.DataDirectory::wal).map(HostView.WalIdentity::member);
+        return owner.isPresent() && owner.equals(MemberId.parse(target.word()));
     }
 
     /// Checks whether the members that lack committed entries of the most advanced one are a majority on their own, or
@@ -268,13 +265,10 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     /// Returns the voters' seats; without a quorum none is healthy. Without a member list, the hosts stand in for it.
     public Arithmetic votingSeats() {
-        return new Arithmetic(
-                voters().isEmpty()
-                        ? memberHosts().stream()
-                                .filter(address -> !hasLearner(address))
-                                .map(this::seatOf)
-                                .toList()
-                        : voters().stream().map(this::seatOf).toList());
+        var seats = voters().isEmpty()
+                ? memberHosts().stream().filter(host -> !hasLearner(host)).map(this::seatOf)
+                : voters().stream().map(this::seatOf);
+        return new Arithmetic(seats.toList());
     }
 
     int voterCount() {

@@ -34,16 +34,10 @@ import java.util.stream.Stream;
 record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
     /// `stopping`: the steps with which any recovery stops all members and compares their data.
     Planned plan(List<Step> stopping) {
-        var anew = new NewClusterSteps(
-                ask,
-                cluster,
-                List.of(chosen.place()),
-                source(),
-                Optional.of(chosen.log().cluster()));
-        return refuseIfUnreadable()
-                .or(this::refuseIfVoterKeepsMore)
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> anew.plan(refusals, genesis -> plan(stopping, anew, genesis)));
+        var replaced = Optional.of(chosen.log().cluster());
+        var anew = new NewClusterSteps(ask, cluster, List.of(chosen.place()), source(), replaced);
+        var refusal = refuseIfUnreadable().or(this::refuseIfVoterKeepsMore);
+        return refusal.isPresent() ? refusal.get() : anew.plan(refusals, genesis -> plan(stopping, anew, genesis));
     }
 
     private Optional<Refusal> refuseIfUnreadable() {
@@ -140,26 +134,19 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         cluster.unreachedAddresses()
                 .forEach(host -> remarks.add("WARNING: You named " + host + " as lost. If it is only cut off by the"
-                        + " network, it may still serve, and this"
-                        + " plan discards the writes that only it"
-                        + " has. It must never start with its old"
-                        + " data again."));
+                        + " network, it may still serve, and this plan discards the writes that only it has. It must"
+                        + " never start with its old data again."));
         cluster.hostsWithoutUnit()
                 .forEach(address -> remarks.add(address + " has no etcd unit. I could not compare its data."));
         remarks.addAll(anew.bootWarnings());
+        var others = otherHosts().stream().map(EtcdHost::address).toList();
         remarks.add(
                 Remark.Kind.AFTERWARDS,
                 "Restart every client that has a watch cache, such as kube-apiserver. " + at()
                         + " is the only member."
-                        + (otherHosts().isEmpty()
+                        + (others.isEmpty()
                                 ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
-                                : " To bring the others back, ask "
-                                        + BotCommand.add(
-                                                otherHosts().stream()
-                                                        .map(EtcdHost::address)
-                                                        .toList(),
-                                                cluster.seen())
-                                        + "."));
+                                : " To bring the others back, ask " + BotCommand.add(others, cluster.seen()) + "."));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
         return remarks.build();
@@ -168,19 +155,19 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Remarks describeLoss() {
         var loss = "Writes that never reached " + at() + " will be lost. ";
         var kept = loss + "Its database is kept, with revision " + revision() + " at least.";
-        return UnappliedLogEntries.of(chosen)
-                .map(log -> log.isEmpty()
-                        ? new Remarks(List.of(Remark.aboutHost(
-                                at().value(),
-                                Remark.Kind.KEEPS_ALL_WRITES,
-                                loss + "All writes on " + at() + " are kept, up to revision " + revision() + ".")))
-                        : Remarks.ofTexts(List.of(
-                                kept,
-                                "WARNING: The database on " + at() + " is behind its log. It lacks " + log.describe()
-                                        + ", which will be lost too. The log is moved aside, not deleted.")))
-                .orElseGet(() -> Remarks.ofTexts(List.of(
-                        kept + " Writes that are only in its log will be lost too. I cannot count them, because "
-                                + (chosen.unit().running() ? "etcd runs there." : "I cannot read that log."))));
+        var log = UnappliedLogEntries.of(chosen);
+        if (log.isEmpty()) {
+            var why = chosen.unit().running() ? "etcd runs there." : "I cannot read that log.";
+            return Remarks.ofTexts(List.of(
+                    kept + " Writes that are only in its log will be lost too. I cannot count them, because " + why));
+        }
+        if (log.get().isEmpty()) {
+            var words = loss + "All writes on " + at() + " are kept, up to revision " + revision() + ".";
+            return new Remarks(List.of(Remark.aboutHost(at().value(), Remark.Kind.KEEPS_ALL_WRITES, words)));
+        }
+        var warning = "WARNING: The database on " + at() + " is behind its log. It lacks "
+                + log.get().describe() + ", which will be lost too. The log is moved aside, not deleted.";
+        return Remarks.ofTexts(List.of(kept, warning));
     }
 
     private long revision() {

@@ -50,14 +50,12 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         if (!chosen.canStartAlone(cluster.seen())) {
             return new DatabaseRestorePlanner(ask, cluster, refusals, chosen).plan(stopSteps());
         }
-        var planned = checkDiskSpace()
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> UnitOverrides.forSingleStart(
-                                refusals,
-                                chosen.place(),
-                                ForceNewClusterSteps.needsSnapshot(cluster, chosen),
-                                FileTimestamp.of(cluster.seen()))
-                        .planOrRefuse(forced -> planJoins(forced, otherHosts(), List.of())));
+        var refusal = checkDiskSpace();
+        var withSnapshot = ForceNewClusterSteps.needsSnapshot(cluster, chosen);
+        var planned = refusal.isPresent()
+                ? refusal.get()
+                : UnitOverrides.forSingleStart(refusals, chosen.place(), withSnapshot, FileTimestamp.of(cluster.seen()))
+                        .planOrRefuse(forced -> planJoins(forced, otherHosts(), List.of()));
         return HostGuards.requireVersion(version(), otherHosts(), refusals, cluster.seen(), planned);
     }
 
@@ -69,8 +67,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var next = left.getFirst();
         return buildJoinOverrides(next, joining).planOrRefuse(overrides -> {
             var more = new ArrayList<>(joining);
-            more.add(new JoinSteps(
-                    next, cluster.peerUrl(next), chosen.log().cluster(), version(), overrides, cluster.fileSuffix()));
+            var id = chosen.log().cluster();
+            more.add(new JoinSteps(next, cluster.peerUrl(next), id, version(), overrides, cluster.fileSuffix()));
             return planJoins(forced, left.subList(1, left.size()), more);
         });
     }
@@ -108,19 +106,14 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     }
 
     private Plan plan(UnitOverrides forced, List<JoinSteps> joining) {
-        var steps = new ArrayList<Step>();
-        var all = new ArrayList<EtcdHost>();
-        all.add(chosen.place());
-        all.addAll(otherHosts());
-        steps.addAll(stopSteps());
+        var all = new ArrayList<>(otherHosts());
+        all.addFirst(chosen.place());
+        var steps = new ArrayList<>(stopSteps());
         var lone = new ForceNewClusterSteps(ask, cluster, chosen, forced);
         steps.add(lone.copyStep());
         if (isEtcd2()) {
-            steps.add(HostSteps.backUpV2Data(
-                    chosen.place(),
-                    cluster.fileSuffix(),
-                    new HostCheck.Fenced(at(), chosen.unit().name()),
-                    Risk.DISASTER));
+            var fenced = new HostCheck.Fenced(at(), chosen.unit().name());
+            steps.add(HostSteps.backUpV2Data(chosen.place(), cluster.fileSuffix(), fenced, Risk.DISASTER));
         }
         if (commitsLog() || lone.reliesOnItsLog() || chosen.isLearner(cluster.seen())) {
             steps.add(lone.commitLogStep());
@@ -188,13 +181,11 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     /// again.
     private List<Step> stopMajoritySteps(StaleMajority majority) {
         var allies = SurvivingMember.hostsOf(majority.othersWithUniqueData(cluster));
-        var reason = new RecoveryCheck.DownWithMore(
-                chosen.log().member(),
-                at(),
-                otherHosts().stream()
-                        .map(EtcdHost::address)
-                        .filter(host -> !allies.contains(host))
-                        .toList());
+        var rest = otherHosts().stream()
+                .map(EtcdHost::address)
+                .filter(host -> !allies.contains(host))
+                .toList();
+        var reason = new RecoveryCheck.DownWithMore(chosen.log().member(), at(), rest);
         var steps = new ArrayList<Step>();
         steps.add(HostSteps.holdStopped(chosen.place(), Risk.DISASTER, reason));
         steps.add(VerifySteps.waitUntil(ask, "Verify that the cluster still lacks the data of " + at(), reason, 120));
@@ -341,18 +332,15 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         if (lost.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                2 * lost.size() > cluster.voterCount()
-                        ? "WARNING: If " + hosts
-                                + " are only cut off by the network, they are the majority and still serve. This plan"
-                                + " throws them out, and discards all writes made there since."
-                        : lost.size() == 1
-                                ? "If " + hosts
-                                        + " is only cut off by the network, this plan throws it out, and discards"
-                                        + " writes that only it has."
-                                : "If " + hosts
-                                        + " are only cut off by the network, this plan throws them out, and discards"
-                                        + " writes that only they have.");
+        if (2 * lost.size() > cluster.voterCount()) {
+            return Optional.of("WARNING: If " + hosts + " are only cut off by the network, they are the majority and"
+                    + " still serve. This plan throws them out, and discards all writes made there since.");
+        }
+        var effect = lost.size() == 1
+                ? " is only cut off by the network, this plan throws it out, and discards writes that only it has."
+                : " are only cut off by the network, this plan throws them out, and discards writes that only they"
+                        + " have.";
+        return Optional.of("If " + hosts + effect);
     }
 
     /// Warns that hosts that have left may still be counted. This plan would then discard data that a joint start
@@ -383,19 +371,14 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var loss = "Writes that never reached " + at() + " will be lost. ";
         if (commitsLog()
                 || chosen.logEnd().filter(end -> end.uncommitted() == 0).isPresent()) {
-            return Remark.aboutHost(
-                    at().value(),
-                    Remark.Kind.KEEPS_ALL_WRITES,
-                    loss + "All writes on " + at() + " are kept"
-                            + (commitsLog() ? ", even unacknowledged ones." : "."));
+            var kept = "All writes on " + at() + " are kept" + (commitsLog() ? ", even unacknowledged ones." : ".");
+            return Remark.aboutHost(at().value(), Remark.Kind.KEEPS_ALL_WRITES, loss + kept);
         }
-        return Remark.of(
-                Remark.Kind.NOTE,
-                loss
-                        + chosen.logEnd()
-                                .map(end -> "Up to " + Amounts.count(end.uncommitted(), "entry", "entries")
-                                        + " at the end of its own log will be lost too.")
-                                .orElse("I cannot tell how much of the log on " + at() + " is discarded."));
+        var dropped = chosen.logEnd()
+                .map(end -> "Up to " + Amounts.count(end.uncommitted(), "entry", "entries")
+                        + " at the end of its own log will be lost too.")
+                .orElse("I cannot tell how much of the log on " + at() + " is discarded.");
+        return Remark.of(Remark.Kind.NOTE, loss + dropped);
     }
 
     private boolean isEtcd2() {

@@ -33,23 +33,19 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
                     Remedy.beforeAskingAgain("Make at least one of them reachable, with etcd's unit installed.")));
         }
         var gone = unreachedMemberHosts();
-        var isOne = gone.size() == 1;
-        return declaredLost().containsAll(gone)
-                ? Optional.empty()
-                : Optional.of(refusals.refuse(
-                        "I cannot reach " + joinWithAnd(gone) + ", so I can only restore "
-                                + cluster.usableHosts().size() + " of the "
-                                + (cluster.usableHosts().size() + gone.size()) + " members.",
-                        Remedy.byHand(
-                                        isOne
-                                                ? "Make it reachable and ask again, because it may have newer data."
-                                                : "Make them reachable and ask again, because they may have newer"
-                                                        + " data.")
-                                .orCommand(
-                                        isOne
-                                                ? "If it is off and stays off, restore without it."
-                                                : "If they are off and stay off, restore without them.",
-                                        BotCommand.restore(snapshot).losing(gone))));
+        var usable = cluster.usableHosts().size();
+        var reach = gone.size() == 1
+                ? "Make it reachable and ask again, because it may have newer data."
+                : "Make them reachable and ask again, because they may have newer data.";
+        var leaveOut = gone.size() == 1
+                ? "If it is off and stays off, restore without it."
+                : "If they are off and stay off, restore without them.";
+        return refusals.refuseIf(
+                !declaredLost().containsAll(gone),
+                "I cannot reach " + joinWithAnd(gone) + ", so I can only restore " + usable + " of the "
+                        + (usable + gone.size()) + " members.",
+                Remedy.byHand(reach)
+                        .orCommand(leaveOut, BotCommand.restore(snapshot).losing(gone)));
     }
 
     List<String> remarks() {

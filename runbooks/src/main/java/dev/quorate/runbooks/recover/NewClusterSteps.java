@@ -86,13 +86,12 @@ record NewClusterSteps(
 
     /// Checked up front: a missing tool found after the fences would lengthen the outage.
     private Optional<Refusal> refuseWithoutTool(RefusalFactory refusals, EtcdHost place) {
-        return place.facts().restorer().isPresent()
-                ? Optional.empty()
-                : Optional.of(refusals.refuse(
-                        place.address()
-                                + " has no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or"
-                                + " /opt/bin. I need it to restore a " + source.kind() + ".",
-                        Remedy.beforeAskingAgain("Install it there, in the same version as etcd.")));
+        return refusals.refuseIf(
+                place.facts().restorer().isEmpty(),
+                place.address()
+                        + " has no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or"
+                        + " /opt/bin. I need it to restore a " + source.kind() + ".",
+                Remedy.beforeAskingAgain("Install it there, in the same version as etcd."));
     }
 
     /// Restores and starts all founders, which must be fenced, have no data, and have the source.
@@ -124,7 +123,7 @@ record NewClusterSteps(
             remarks.add("The cluster will run etcd " + VersionStep.line(version())
                     + ", which is installed. You cannot go back to an older etcd afterwards.");
         }
-        remarks.addAll(revisionJump().remarks());
+        remarks.addAll(revisionBump().remarks());
         return remarks;
     }
 
@@ -141,18 +140,16 @@ record NewClusterSteps(
     /// The source brings its alarms along. A database that is at its quota keeps NOSPACE, and is restored all the
     /// same.
     private List<Step> verifyDataSteps() {
-        var revision = source.revision() + revisionBump();
-        return !source.mayHaveAlarms()
-                ? List.of(VerifySteps.allHealthy(ask, places.size(), revision, 120))
-                : List.of(
-                        VerifySteps.waitUntil(
-                                ask,
-                                "Verify that all members answer",
-                                new ClusterCheck.HealthyVoters(places.size()),
-                                120),
-                        StoredAlarms.disarmStep(ask, StoredAlarms.smallestQuota(places)),
-                        VerifySteps.allRecovered(ask, places.size()),
-                        VerifySteps.waitUntil(ask, "Verify the revision", new RecoveryCheck.Reached(revision), 30));
+        var revision = source.revision() + revisionBump().amount();
+        if (!source.mayHaveAlarms()) {
+            return List.of(VerifySteps.allHealthy(ask, places.size(), revision, 120));
+        }
+        var answering = new ClusterCheck.HealthyVoters(places.size());
+        return List.of(
+                VerifySteps.waitUntil(ask, "Verify that all members answer", answering, 120),
+                StoredAlarms.disarmStep(ask, StoredAlarms.smallestQuota(places)),
+                VerifySteps.allRecovered(ask, places.size()),
+                VerifySteps.waitUntil(ask, "Verify the revision", new RecoveryCheck.Reached(revision), 30));
     }
 
     private Step restoreStep(EtcdHost place, HostView.WalIdentity log) {
@@ -172,7 +169,7 @@ record NewClusterSteps(
                         initialCluster(),
                         clusterToken(),
                         cluster.peerUrl(place),
-                        revisionBump()),
+                        revisionBump().amount()),
                 new HostCheck.HoldsLog(at, place.dataDirectory(), log),
                 new Undo.By(
                         "move the restored data on " + at + " aside",
@@ -246,6 +243,14 @@ record NewClusterSteps(
     private Step startStep(EtcdHost place, Genesis genesis) {
         var at = place.address();
         var unit = place.unit().name();
+        var fence = new Action.Fence(at, unit);
+        var fenced = new HostCheck.Fenced(at, unit);
+        var undo = canBeEnabled(place)
+                ? new Undo.By(
+                        "disable, stop and mask " + unit + " on " + at,
+                        List.of(new Action.Disable(at, unit), fence),
+                        fenced)
+                : new Undo.By("stop and mask " + unit + " on " + at, List.of(fence), fenced);
         return new Step(
                 "Start " + unit + " on " + at,
                 Risk.DISASTER,
@@ -253,15 +258,7 @@ record NewClusterSteps(
                 holdsLogCheck(place, genesis),
                 new Action.Start(at, unit, cluster.peerUrl(place)),
                 new HostCheck.Runs(at, unit),
-                canBeEnabled(place)
-                        ? new Undo.By(
-                                "disable, stop and mask " + unit + " on " + at,
-                                List.of(new Action.Disable(at, unit), new Action.Fence(at, unit)),
-                                new HostCheck.Fenced(at, unit))
-                        : new Undo.By(
-                                "stop and mask " + unit + " on " + at,
-                                List.of(new Action.Fence(at, unit)),
-                                new HostCheck.Fenced(at, unit)),
+                undo,
                 60);
     }
 
@@ -292,12 +289,8 @@ record NewClusterSteps(
         return places.stream().map(EtcdHost::version).min(Version::compareTo).orElse(new Version(3, 4, 0));
     }
 
-    private RevisionBump revisionJump() {
+    private RevisionBump revisionBump() {
         return new RevisionBump(cluster, places, source, version());
-    }
-
-    private long revisionBump() {
-        return revisionJump().amount();
     }
 
     /// Names the id that is replaced, even if it is an earlier one or not on record yet.

@@ -99,11 +99,10 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     private static Planned planFor(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         var lost = Set.copyOf(new LostHosts(ask, cluster, refusals).declaredLost());
-        return ManualProcedure.ifNoSshLogin(cluster.seen(), refusals)
+        var refusal = ManualProcedure.ifNoSshLogin(cluster.seen(), refusals)
                 .map(hands -> hands.recoverCluster(ask.word("X"), cluster.voters()))
-                .or(() -> new RecoveryGuards(refusals, cluster).findRefusal(lost))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> planFromNamedHost(ask, cluster, refusals));
+                .or(() -> new RecoveryGuards(refusals, cluster).findRefusal(lost));
+        return refusal.isPresent() ? refusal.get() : planFromNamedHost(ask, cluster, refusals);
     }
 
     private static Planned planFromNamedHost(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
@@ -114,25 +113,25 @@ public final class RecoverCluster extends BuiltInRunbook {
                             + " of this cluster. The hosts are " + cluster.hostList() + ".",
                     "Ask again with one of these addresses.");
         }
-        if (cluster.seen().facts(named.getFirst()).isEmpty()) {
+        var host = named.getFirst();
+        if (cluster.seen().facts(host).isEmpty()) {
             return refusals.refuse(
-                    named.getFirst() + " is named after `lost`, so I can neither read its data nor start it.",
+                    host + " is named after `lost`, so I can neither read its data nor start it.",
                     "If it has the data, make it reachable and ask again without `lost`.");
         }
         var survivors = cluster.survivors();
-        var chosen = SurvivingMember.findAt(named.getFirst(), survivors);
+        var chosen = SurvivingMember.findAt(host, survivors);
         if (chosen.isEmpty()
-                && SurvivingMember.findAt(named.getFirst(), cluster.hostsWithLog())
-                        .isPresent()) {
+                && SurvivingMember.findAt(host, cluster.hostsWithLog()).isPresent()) {
             var best = survivors.getFirst();
             return refusals.refuse(
-                    "What " + named.getFirst() + " holds is empty or from before a restore. " + best.describeHolding()
+                    "What " + host + " holds is empty or from before a restore. " + best.describeHolding()
                             + " of cluster " + best.log().cluster() + ".",
                     Remedy.ofCommand(new RebuildSource(cluster.seen()).recoverCommand(best.address())));
         }
         if (chosen.isEmpty()) {
             return refusals.refuse(
-                    named.getFirst() + " holds no data of any member.",
+                    host + " holds no data of any member.",
                     survivors.isEmpty()
                             ? adviseRestore(cluster)
                             : Remedy.ofCommand(
@@ -141,26 +140,38 @@ public final class RecoverCluster extends BuiltInRunbook {
                                             .recoverCommand(survivors.getFirst().address())));
         }
         if (survivors.size() == 1
-                && BlockingFindings.findDatabaseDamage(named.getFirst(), cluster.seen())
-                        .isPresent()) {
+                && BlockingFindings.findDatabaseDamage(host, cluster.seen()).isPresent()) {
             return refusals.unclearCluster(cluster.seen());
         }
 
-        if (cluster.isSplit()) {
-            return SplitBrainRecovery.of(cluster, named.getFirst())
-                    .map(side -> side.findRefusal(refusals)
-                            .<Planned>map(refusal -> refusal)
-                            .orElseGet(() -> planUnlessBehind(
-                                    side.stoppedMembers(),
-                                    new ForceNewClusterPlanner(
-                                            ask, cluster, refusals, side.chooseSource(chosen.get())))))
-                    .orElseGet(() -> refusals.unclearCluster(cluster.seen()));
+        return cluster.isSplit()
+                ? planForSplit(ask, cluster, refusals, chosen.get())
+                : planFromSurvivor(ask, cluster, refusals, chosen.get());
+    }
+
+    private static Planned planForSplit(
+            Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember named) {
+        var side = SplitBrainRecovery.of(cluster, named.address());
+        if (side.isEmpty()) {
+            return refusals.unclearCluster(cluster.seen());
         }
+        var refusal = side.get().findRefusal(refusals);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var start =
+                new ForceNewClusterPlanner(ask, cluster, refusals, side.get().chooseSource(named));
+        return planUnlessBehind(side.get().stoppedMembers(), start);
+    }
+
+    private static Planned planFromSurvivor(
+            Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
+        var survivors = cluster.survivors();
         var stale = StaleMajority.find(ask, cluster);
         if (stale.isPresent()) {
             return planUnlessBehind(
                     stale.get().othersWithUniqueData(cluster),
-                    new ForceNewClusterPlanner(ask, cluster, refusals, chosen.get()));
+                    new ForceNewClusterPlanner(ask, cluster, refusals, chosen));
         }
         var whole = survivors.stream()
                 .filter(one -> !one.isCrashing() && !one.wasRemoved(cluster.seen()))
@@ -170,7 +181,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                 || cluster.hasOutdatedPeerUrls()
                 || cluster.isOutvoted(survivors)
                 || whole.stream().anyMatch(one -> whole.stream().anyMatch(one::hasBegunAfter))) {
-            return planSingleStart(ask, cluster, refusals, chosen.get());
+            return planSingleStart(ask, cluster, refusals, chosen);
         }
         var unknown =
                 survivors.stream().filter(one -> one.dataExtent().isEmpty()).findFirst();
@@ -185,14 +196,13 @@ public final class RecoverCluster extends BuiltInRunbook {
             return refuseAlreadyStarted(started, cluster, refusals);
         }
         // A joint start claims to lose nothing. Where the start gate doubts that, the lone start keeps each copy and
-        // names
-        // the loss.
+        // names the loss.
         var together = new MajorityRestartPlanner(ask, cluster).plan(whole);
         return new StartSafetyReview(cluster.seen(), together)
                         .findUnsafeStart()
                         .filter(unsafe -> unsafe.reason() == StartVerdict.Reason.DATA)
                         .isPresent()
-                ? planSingleStart(ask, cluster, refusals, chosen.get())
+                ? planSingleStart(ask, cluster, refusals, chosen)
                 : together;
     }
 
@@ -222,21 +232,17 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     private static Planned planUnlessBehind(List<SurvivingMember> others, ForceNewClusterPlanner start) {
         var chosen = start.chosen();
-        return others.stream()
-                .filter(one -> one.isAheadOf(chosen))
-                .findFirst()
-                .<Planned>map(more -> start.refusals()
-                        .refuse(
-                                more.address() + " holds more than "
-                                        + chosen.address() + ": " + more.describeAmount() + ", against "
-                                        + chosen.describeAmount()
-                                        + ".",
-                                Remedy.ofCommand(new RebuildSource(
-                                                        start.cluster().seen())
-                                                .recoverCommand(more.address()))
-                                        .thenByHand("If its data turns out to be unusable, rename its `member`"
-                                                + " directory, keep it, and ask again.")))
-                .orElseGet(start::plan);
+        for (var more : others) {
+            if (more.isAheadOf(chosen)) {
+                var why = more.address() + " holds more than " + chosen.address() + ": " + more.describeAmount()
+                        + ", against " + chosen.describeAmount() + ".";
+                var recover = new RebuildSource(start.cluster().seen()).recoverCommand(more.address());
+                var otherwise =
+                        "If its data turns out to be unusable, rename its `member` directory, keep it, and ask again.";
+                return start.refusals().refuse(why, Remedy.ofCommand(recover).thenByHand(otherwise));
+            }
+        }
+        return start.plan();
     }
 
     private static Refusal refuseIncomparable(

@@ -7,6 +7,7 @@ import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.RootCauseGuards;
+import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,8 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
 
     /// An old peer that comes back talks to the new cluster, because the id stays the same. Two are the old majority.
     private Optional<Refusal> refuseUnreachedHost(Set<Address> lost) {
+        var unreached =
+                cluster.unreachedAddresses().stream().map(Address::value).collect(Collectors.joining(","));
         return cluster.unreachedHosts().stream()
                 .filter(host -> !lost.contains(host.address()))
                 .findFirst()
@@ -41,11 +44,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                                 + ". If a member is there, it could come back in the middle of the recovery.",
                         "Make it reachable, then ask again. " + explainLostOption()
                                 + " So only if you know that it is off and stays off, ask again and add `lost "
-                                + String.join(
-                                        ",",
-                                        cluster.unreachedHosts().stream()
-                                                .map(one -> one.address().value())
-                                                .toList())
+                                + unreached
                                 + "`."));
     }
 
@@ -75,31 +74,29 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
     }
 
     private Optional<Refusal> refuseForeignManager() {
-        return cluster.memberHosts().stream()
-                .flatMap(address -> cluster.seen().host(address).stream())
-                .flatMap(host -> host
-                        .seen()
-                        .filter(facts -> facts.owner() instanceof HostView.Foreign)
-                        .map(facts -> refusals.foreignWithoutQuorum(
-                                host.address(), ((HostView.Foreign) facts.owner()).name()))
-                        .stream())
-                .findFirst();
+        for (var host : cluster.memberHosts()) {
+            var owner = cluster.seen().facts(host).map(HostView.Facts::owner);
+            if (owner.orElse(null) instanceof HostView.Foreign(var manager)) {
+                return Optional.of(refusals.foreignWithoutQuorum(host, manager));
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Refusal> checkUnits() {
         return cluster.usableHosts().stream()
-                .flatMap(place -> {
-                    var guards = new HostGuards(refusals, cluster.seen(), place);
-                    return new RootCauseGuards(refusals, cluster.seen())
-                                    .checkHost(place)
-                                    .or(guards::checkUnit)
-                                    .or(guards::checkDataDirectory)
-                                    .or(() -> guards.checkClientPort(
-                                            cluster.seen().endpoints()))
-                                    .or(() -> guards.checkRunsMember(cluster.peerUrl(place)))
-                                    .stream();
-                })
+                .flatMap(place -> checkUnit(place).stream())
                 .findFirst();
+    }
+
+    private Optional<Refusal> checkUnit(EtcdHost place) {
+        var guards = new HostGuards(refusals, cluster.seen(), place);
+        return new RootCauseGuards(refusals, cluster.seen())
+                .checkHost(place)
+                .or(guards::checkUnit)
+                .or(guards::checkDataDirectory)
+                .or(() -> guards.checkClientPort(cluster.seen().endpoints()))
+                .or(() -> guards.checkRunsMember(cluster.peerUrl(place)));
     }
 
     /// kubelet would start, and etcd would not.
@@ -141,20 +138,14 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
     }
 
     private Optional<Refusal> refuseSeveralClusters() {
-        var clusters = cluster.clusterIds();
-        return clusters.size() > 1
-                ? Optional.of(refusals.refuse(
-                        "The hosts hold logs of different clusters: "
-                                + cluster.survivors().stream()
-                                        .map(one -> one.address() + " has cluster id "
-                                                + one.log().cluster())
-                                        .collect(Collectors.joining(", "))
-                                + ".",
-                        Remedy.beforeAskingAgain(
-                                "Delete nothing. Find out which id belongs to this cluster, from an old log of"
-                                        + " etcd. Check that the other host has the right disk and belongs in my"
-                                        + " configuration.")))
-                : Optional.empty();
+        var ids = cluster.survivors().stream()
+                .map(one -> one.address() + " has cluster id " + one.log().cluster())
+                .collect(Collectors.joining(", "));
+        return refusals.refuseIf(
+                cluster.clusterIds().size() > 1,
+                "The hosts hold logs of different clusters: " + ids + ".",
+                Remedy.beforeAskingAgain("Delete nothing. Find out which id belongs to this cluster, from an old log"
+                        + " of etcd. Check that the other host has the right disk and belongs in my configuration."));
     }
 
     /// Two copies of one member would be two voters with one id.

@@ -12,9 +12,9 @@ import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Makes a new cluster on the old hosts from a snapshot, for when no data directory is usable or the data is wrong.
 /// What was written after the snapshot is lost, and so is all v2 data. A cluster that serves is stopped for it.
@@ -65,22 +65,25 @@ public final class RestoreCluster extends BuiltInRunbook {
         if (snapshot.isEmpty()) {
             return refuseUnknownSnapshot(cluster.seen(), ask.word("SNAPSHOT"), refusals);
         }
+        return cluster.planCleanup(ask).orElseGet(() -> planOnCleanHosts(ask, cluster, refusals, snapshot.get()));
+    }
+
+    private static Planned planOnCleanHosts(
+            Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, Snapshot snapshot) {
+        var hands = ManualProcedure.ifNoSshLogin(cluster.seen(), refusals);
+        if (hands.isPresent()) {
+            var warnings = new ArrayList<>(new SnapshotWarnings(snapshot, cluster.seen()).remarks());
+            new LoginAfterRestore(snapshot).warning().ifPresent(warnings::add);
+            return hands.get().restoreCluster(snapshot, cluster.voters(), ask.targets(LostHosts.SLOT), warnings);
+        }
         var lost = new LostHosts(ask, cluster, refusals);
-        return cluster.planCleanup(ask)
-                .orElseGet(() -> ManualProcedure.ifNoSshLogin(cluster.seen(), refusals)
-                        .map(hands -> hands.restoreCluster(
-                                snapshot.get(),
-                                cluster.voters(),
-                                ask.targets(LostHosts.SLOT),
-                                Stream.concat(
-                                                new SnapshotWarnings(snapshot.get(), cluster.seen()).remarks().stream(),
-                                                new LoginAfterRestore(snapshot.get()).warning().stream())
-                                        .toList()))
-                        .or(() -> new RecoveryGuards(refusals, cluster).findRefusal(lost.absentHosts()))
-                        .or(() -> ServingClusterRestore.of(cluster).flatMap(serving -> serving.findRefusal(refusals)))
-                        .or(() -> lost.findRefusal(snapshot.get()))
-                        .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> new SnapshotRestorePlanner(ask, cluster, refusals, snapshot.get()).plan()));
+        var refusal = new RecoveryGuards(refusals, cluster)
+                .findRefusal(lost.absentHosts())
+                .or(() -> ServingClusterRestore.of(cluster).flatMap(serving -> serving.findRefusal(refusals)))
+                .or(() -> lost.findRefusal(snapshot));
+        return refusal.isPresent()
+                ? refusal.get()
+                : new SnapshotRestorePlanner(ask, cluster, refusals, snapshot).plan();
     }
 
     private static Optional<Snapshot> findSnapshot(ClusterState seen, String word) {

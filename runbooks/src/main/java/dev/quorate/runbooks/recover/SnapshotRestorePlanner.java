@@ -41,12 +41,8 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 snapshot.bytes(),
                 !snapshot.alarms().isEmpty(),
                 new LoginAfterRestore(snapshot).admitsBot());
-        var anew = new NewClusterSteps(
-                ask,
-                cluster,
-                cluster.usableHosts(),
-                source,
-                servingCluster().map(now -> now.health().id()));
+        var replaced = servingCluster().map(now -> now.health().id());
+        var anew = new NewClusterSteps(ask, cluster, cluster.usableHosts(), source, replaced);
         return anew.plan(refusals, genesis -> plan(anew, genesis));
     }
 
@@ -147,9 +143,8 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     }
 
     private String describeDiscardedData(SurvivingMember one) {
-        if (one.copy()
-                .filter(new SnapshotWarnings(snapshot, cluster.seen())::isFromAfterKeyLoss)
-                .isPresent()) {
+        var warnings = new SnapshotWarnings(snapshot, cluster.seen());
+        if (one.copy().filter(warnings::isFromAfterKeyLoss).isPresent()) {
             return one.describeHolding()
                     + ", from after the keys were deleted. That data is moved aside, with all writes since.";
         }

@@ -61,10 +61,8 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
                     + snapshot.provenance().cluster().orElseThrow() + ", and I know " + seen.name() + " as "
                     + seen.lineage().words() + ".");
         }
-        if (snapshot.provenance()
-                .agreement()
-                .filter(MemberAgreement::isDisputed)
-                .isPresent()) {
+        var agreement = snapshot.provenance().agreement();
+        if (agreement.filter(MemberAgreement::isDisputed).isPresent()) {
             doubts.add("WARNING: The members' data differed when this snapshot was saved, and no majority had its data."
                     + catalog.lastWithMajority()
                             .map(one ->
@@ -80,15 +78,12 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
         losses.forEach(one -> doubts.add(
                 "WARNING: This snapshot may lack data that `" + one.fileName() + "` has " + describeAgeAndKeys(one)
                         + ". After that one, " + one.provenance().held().orElseThrow() + "."));
-        catalog.findWithMoreKeys(snapshot)
-                .filter(one -> !losses.contains(one))
-                .ifPresent(one -> doubts.add((one.keyCount()
-                                        .orElseThrow()
-                                        .isHalvedAt(snapshot.keyCount().orElseThrow())
-                                ? "WARNING: "
-                                : "")
-                        + "The older snapshot `" + one.fileName() + "` has more keys " + describeAgeAndKeys(one)
-                        + "."));
+        catalog.findWithMoreKeys(snapshot).filter(one -> !losses.contains(one)).ifPresent(one -> {
+            var isHalved =
+                    one.keyCount().orElseThrow().isHalvedAt(snapshot.keyCount().orElseThrow());
+            doubts.add((isHalved ? "WARNING: " : "") + "The older snapshot `" + one.fileName() + "` has more keys "
+                    + describeAgeAndKeys(one) + ".");
+        });
         catalog.newerThan(snapshot).stream()
                 .findFirst()
                 .ifPresent(newest -> catalog.findFlaw(newest)

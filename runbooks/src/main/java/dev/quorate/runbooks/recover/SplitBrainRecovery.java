@@ -90,13 +90,12 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                         && seen().addresses().stream().noneMatch(member::isAt))
                 .map(Member::where)
                 .toList();
-        return !unseen.isEmpty() && 2 * unseen.size() >= voters.size()
-                ? Optional.of(refusals.refuse(
-                        one.joinHosts() + " has a quorum with " + String.join(" and ", unseen)
-                                + ", which my configuration does not name.",
-                        Remedy.beforeAskingAgain(
-                                "If that is another cluster, correct `endpoints`. Otherwise add those hosts.")))
-                : Optional.empty();
+        return refusals.refuseIf(
+                !unseen.isEmpty() && 2 * unseen.size() >= voters.size(),
+                one.joinHosts() + " has a quorum with " + String.join(" and ", unseen)
+                        + ", which my configuration does not name.",
+                Remedy.beforeAskingAgain(
+                        "If that is another cluster, correct `endpoints`. Otherwise add those hosts."));
     }
 
     /// Stops all hosts, and backs up the other sides. Those go first, each leader after its followers, and `chosen`
@@ -104,28 +103,26 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
     List<Step> stopSteps(Ask ask, SurvivingMember chosen, List<EtcdHost> disabled) {
         var at = chosen.address();
         var steps = new ArrayList<Step>();
-        cluster.usableHosts().stream()
+        var order = cluster.usableHosts().stream()
                 .sorted(Comparator.comparing((EtcdHost place) -> place.address().equals(at))
                         .thenComparing(this::isAnswering)
                         .thenComparing(place -> side.hosts().contains(place.address()))
                         .thenComparing(this::isLeader))
-                .forEach(place -> {
-                    if (disabled.contains(place)) {
-                        steps.add(HostSteps.disableUnit(place, Risk.DISASTER));
-                    }
-                    steps.add(
-                            isAnswering(place)
-                                    ? HostSteps.stopAndMask(place, Risk.DISASTER, new Check.Anything())
-                                    : HostSteps.holdStopped(place, Risk.DISASTER, new Check.Anything()));
-                });
-        steps.add(VerifySteps.waitUntil(
-                ask,
-                "Verify that " + at + " has all data of its side",
-                new RecoveryCheck.FurthestOfSide(
-                        at,
-                        split.sides().stream().map(SplitBrain.Side::hosts).toList(),
-                        seen().lineage().current()),
-                120));
+                .toList();
+        for (var place : order) {
+            if (disabled.contains(place)) {
+                steps.add(HostSteps.disableUnit(place, Risk.DISASTER));
+            }
+            var before = new Check.Anything();
+            steps.add(
+                    isAnswering(place)
+                            ? HostSteps.stopAndMask(place, Risk.DISASTER, before)
+                            : HostSteps.holdStopped(place, Risk.DISASTER, before));
+        }
+        var sides = split.sides().stream().map(SplitBrain.Side::hosts).toList();
+        var isFurthest =
+                new RecoveryCheck.FurthestOfSide(at, sides, seen().lineage().current());
+        steps.add(VerifySteps.waitUntil(ask, "Verify that " + at + " has all data of its side", isFurthest, 120));
         hostsToBackUp()
                 .forEach(place ->
                         steps.add(HostSteps.copyData(place, FileTimestamp.suffix(seen()) + "-copy", Risk.DISASTER)));

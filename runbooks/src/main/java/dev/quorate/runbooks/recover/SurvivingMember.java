@@ -147,21 +147,14 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
 
     /// Whether it has writes of another history. A member that joined after the other's last write would be ahead.
     boolean hasBegunAfter(SurvivingMember other) {
-        return copy.isPresent()
-                && !isEmpty()
-                && !other.isEmpty()
-                && !isAheadOf(other)
-                && dataTimes()
-                        .flatMap(DataTimes::born)
-                        .filter(born -> other.dataTimes()
-                                .filter(theirs -> born.isAfter(theirs.written())
-                                        || (born.equals(theirs.written())
-                                                && theirs.born()
-                                                        .filter(born::isAfter)
-                                                        .isPresent()
-                                                && other.isAheadOf(this)))
-                                .isPresent())
-                        .isPresent();
+        var born = dataTimes().flatMap(DataTimes::born);
+        var theirs = other.dataTimes();
+        if (copy.isEmpty() || isEmpty() || other.isEmpty() || isAheadOf(other) || born.isEmpty() || theirs.isEmpty()) {
+            return false;
+        }
+        var isYounger = theirs.get().born().filter(born.get()::isAfter).isPresent();
+        var lastWrite = theirs.get().written();
+        return born.get().isAfter(lastWrite) || (born.get().equals(lastWrite) && isYounger && other.isAheadOf(this));
     }
 
     private Optional<DataTimes> dataTimes() {

@@ -63,20 +63,21 @@ public final class RenewCertificates extends BuiltInRunbook {
         if (hosts.isEmpty()) {
             return refuseWithoutHosts(seen, refusals, members);
         }
-        return refuseSharedHost(members, refusals)
+        var refusal = refuseSharedHost(members, refusals)
                 .or(() -> BlockingFindings.findForRenewal(seen).map(refusals::forCause))
                 .or(() -> hosts.stream()
                         .flatMap(host -> host.findFault().stream())
                         .findFirst()
                         .map(fault -> refuseForFault(fault, refusals)))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> cluster.map(
-                                id -> new RenewalPlanner(ask, seen, id, withHealthFromHosts(hosts, members), hosts)
-                                        .plan(refusals))
-                        .orElseGet(() -> refusals.refuse(
-                                "There is no quorum, and the hosts do not show one cluster id. New certificates could"
-                                        + " connect members that do not belong together.",
-                                Remedy.diagnose())));
+                .or(() -> refusals.refuseIf(
+                        cluster.isEmpty(),
+                        "There is no quorum, and the hosts do not show one cluster id. New certificates could"
+                                + " connect members that do not belong together.",
+                        Remedy.diagnose()));
+        return refusal.isPresent()
+                ? refusal.get()
+                : new RenewalPlanner(ask, seen, cluster.orElseThrow(), withHealthFromHosts(hosts, members), hosts)
+                        .plan(refusals);
     }
 
     /// A member that rejects the bot's connection may still be healthy.

@@ -200,41 +200,27 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
         var suffix = FileTimestamp.suffix(seen);
         var fit = new CertificateCheck.NewFilesFit(
                 at(), found.hasStaged() ? found.fingerprint(KeyPair::stagedOrCurrent) : "");
-        var checkAndInstall = Stream.of(
-                VerifySteps.waitUntil(ask, "Check the new certificates on " + at(), fit, CHECK_SECONDS),
-                installStep(fit, rejoins));
-        Stream<Step> steps = switch (certificateSource()) {
-            case STAGED -> checkAndInstall;
-            case COMMAND ->
-                Stream.concat(
-                        Stream.of(renewStep(
-                                "Run the renewal command on " + at(),
-                                new Action.RenewWithCommand(
-                                        at(),
-                                        found.listFiles(),
-                                        suffix,
-                                        seen.exam().certificates().command().orElseThrow(),
-                                        new TlsFiles(place.unit()).pathsByVariable()))),
-                        checkAndInstall);
-            case KUBEADM ->
-                Stream.concat(
-                        Stream.of(renewStep(
-                                "Have kubeadm make new certificates on " + at(),
-                                new Action.RenewWithKubeadm(
-                                        at(),
-                                        filesForKubeadm(),
-                                        suffix,
-                                        kubeadmFolder().orElseThrow()))),
-                        checkAndInstall);
-            case NONE ->
-                Stream.of(VerifySteps.waitUntil(
-                                ask,
-                                "Check the certificates on " + at(),
-                                new CertificateCheck.ReplacedFit(at()),
-                                CHECK_SECONDS))
-                        .filter(_ -> !staysDue());
+        var check = VerifySteps.waitUntil(ask, "Check the new certificates on " + at(), fit, CHECK_SECONDS);
+        var install = installStep(fit, rejoins);
+        return switch (certificateSource()) {
+            case STAGED -> List.of(check, install);
+            case COMMAND -> {
+                var command = seen.exam().certificates().command().orElseThrow();
+                var paths = new TlsFiles(place.unit()).pathsByVariable();
+                var renew = new Action.RenewWithCommand(at(), found.listFiles(), suffix, command, paths);
+                yield List.of(renewStep("Run the renewal command on " + at(), renew), check, install);
+            }
+            case KUBEADM -> {
+                var folder = kubeadmFolder().orElseThrow();
+                var renew = new Action.RenewWithKubeadm(at(), filesForKubeadm(), suffix, folder);
+                yield List.of(renewStep("Have kubeadm make new certificates on " + at(), renew), check, install);
+            }
+            case NONE -> {
+                var replaced = new CertificateCheck.ReplacedFit(at());
+                var title = "Check the certificates on " + at();
+                yield staysDue() ? List.of() : List.of(VerifySteps.waitUntil(ask, title, replaced, CHECK_SECONDS));
+            }
         };
-        return steps.toList();
     }
 
     private Step renewStep(String title, Action.OnCertificates action) {

@@ -147,13 +147,13 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
         }
         var title = "Verify that " + Amounts.count(quorum.healthy(), "voter is", "voters are") + " healthy";
         if (isBotShutOut()) {
+            var voting = end.seats().stream()
+                    .filter(seat -> seat.voter() && seat.healthy())
+                    .map(Arithmetic.Seat::peerUrl)
+                    .toList();
             var asked = hosts.stream()
-                    .filter(host -> host.found().connections().healthy().isPresent()
-                            && end.seats().stream()
-                                    .anyMatch(seat ->
-                                            seat.peerUrl().equals(host.seat().peerUrl())
-                                                    && seat.voter()
-                                                    && seat.healthy()))
+                    .filter(host -> host.found().connections().healthy().isPresent())
+                    .filter(host -> voting.contains(host.seat().peerUrl()))
                     .map(RenewalHost::at)
                     .toList();
             if (!asked.isEmpty()) {
@@ -178,13 +178,11 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
     }
 
     private Optional<Step> verifyServedStep(RenewalHost host, List<Use> ports, int waitSeconds) {
-        return Optional.of(ports)
-                .filter(some -> !some.isEmpty())
-                .map(some -> VerifySteps.waitUntil(
-                        ask,
-                        "Verify that " + host.at() + " serves the new certificates",
-                        new CertificateCheck.Served(host.at(), some),
-                        waitSeconds));
+        var title = "Verify that " + host.at() + " serves the new certificates";
+        return ports.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        VerifySteps.waitUntil(ask, title, new CertificateCheck.Served(host.at(), ports), waitSeconds));
     }
 
     private Arithmetic membersAfter(List<Step> steps) {

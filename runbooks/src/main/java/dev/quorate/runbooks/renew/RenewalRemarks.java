@@ -42,10 +42,9 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
         var remarks = new Remarks.Builder();
         describeSkippedHosts().forEach(words -> remarks.add(Remark.Kind.WARNING, words));
         if (renewal.isHealthUnknown()) {
-            remarks.add(
-                    Remark.Kind.WARNING,
-                    "I cannot tell whether the cluster has a quorum. etcd turns me"
-                            + " away, and its hosts have neither openssl nor etcdctl.");
+            var words = "I cannot tell whether the cluster has a quorum. etcd turns me away, and its hosts have"
+                    + " neither openssl nor etcdctl.";
+            remarks.add(Remark.Kind.WARNING, words);
         } else if (!end.holds()) {
             remarks.add(
                     Remark.Kind.WARNING,
@@ -88,30 +87,24 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .map(pair -> pair.files().certificate())
                 .distinct()
                 .toList();
-        return Optional.of(refusals.refuse(
-                "I have no new certificates for " + listHosts(due) + ". "
-                        + first.explainKubeadmObstacle()
-                                .orElse("My configuration names no `renew-command` that makes them."),
-                Remedy.of(List.of(new Cure.ByHand(
-                                "Have the same CA sign new ones for the same names and usages. Put"
-                                        + " each beside its old file, as "
-                                        + files.getFirst() + TlsFiles.STAGED
-                                        + ", and likewise a new key. To see the old names"
-                                        + " and usages, in a root shell on " + first.at() + ":",
-                                files.stream().map(INSPECTION::concat).toList())))
-                        .thenAskAgain()));
+        var obstacle =
+                first.explainKubeadmObstacle().orElse("My configuration names no `renew-command` that makes them.");
+        var sign = new Cure.ByHand(
+                "Have the same CA sign new ones for the same names and usages. Put each beside its old file, as "
+                        + files.getFirst() + TlsFiles.STAGED + ", and likewise a new key. To see the old names and"
+                        + " usages, in a root shell on " + first.at() + ":",
+                files.stream().map(INSPECTION::concat).toList());
+        var why = "I have no new certificates for " + listHosts(due) + ". " + obstacle;
+        return Optional.of(refusals.refuse(why, Remedy.of(List.of(sign)).thenAskAgain()));
     }
 
     private List<String> describeSkippedHosts() {
-        return Stream.concat(
-                        absentHosts()
-                                .map(host -> RenewalHost.explainLeftOut(host, seen())
-                                        + " Its certificates stay as they are."),
-                        groupByHosts(host -> Optional.of("I have no new certificates for " + HOSTS + ". The old ones "
-                                                + describeOldExpiry(host) + ".")
-                                        .filter(_ -> host.staysDue()))
-                                .stream())
-                .toList();
+        var absent = absentHosts()
+                .map(host -> RenewalHost.explainLeftOut(host, seen()) + " Its certificates stay as they are.");
+        var due = groupByHosts(host -> Optional.of(
+                        "I have no new certificates for " + HOSTS + ". The old ones " + describeOldExpiry(host) + ".")
+                .filter(_ -> host.staysDue()));
+        return Stream.concat(absent, due.stream()).toList();
     }
 
     private Stream<Address> absentHosts() {
@@ -186,10 +179,9 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                     + (host.isHealthy() ? "" : " That ends the connections that are still open."));
         }
         if (renewal.rejoinsByItself(host)) {
+            var delay = " If kubelet has ended the pod, it may take five minutes to start it again.";
             return Optional.of("etcd on " + HOSTS + " needs no restart."
-                    + (host.place().unit().isPod()
-                            ? " If kubelet has ended the pod, it may take five minutes to start" + " it again."
-                            : ""));
+                    + (host.place().unit().isPod() ? delay : ""));
         }
         if (!host.getsNewFiles() || host.needsRestart() || starts.willStart(host)) {
             return Optional.empty();
@@ -233,9 +225,9 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .map(end -> "I do not renew these certificates of Kubernetes on " + HOSTS + ": "
                         + String.join(", ", others.keySet()) + ". The first "
                         + (end.isBefore(seen().at()) ? "expired on " : "ends on ") + Utc.date(end)
-                        + ". On one node after the other, run `kubeadm certs renew all`, and" + " restart the pods"
-                        + " kube-apiserver, kube-controller-manager and kube-scheduler. Then"
-                        + " copy the new admin.conf to where you use it.");
+                        + ". On one node after the other, run `kubeadm certs renew all`, and restart the pods"
+                        + " kube-apiserver, kube-controller-manager and kube-scheduler. Then copy the new admin.conf to"
+                        + " where you use it.");
     }
 
     private Optional<String> warnOfAuthorityExpiry(RenewalHost host) {
@@ -263,11 +255,9 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .filter(own -> renewal.hosts().stream()
                         .filter(RenewalHost::getsNewFiles)
                         .flatMap(host -> host.found().pairs().stream())
-                        .noneMatch(pair ->
-                                pair.current().path().equals(own.certificate().path())
-                                        && pair.current()
-                                                .chain()
-                                                .equals(own.certificate().content())))
+                        .map(KeyPair::current)
+                        .noneMatch(file -> file.path().equals(own.certificate().path())
+                                && file.chain().equals(own.certificate().content())))
                 .map(own -> "My own certificate "
                         + (renewal.isBotShutOut()
                                 ? "has expired too, so I cannot use etcd's API. "
@@ -280,10 +270,11 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     /// Returns each sentence once, with all hosts to which it applies in the place of HOSTS.
     private List<String> groupByHosts(Function<RenewalHost, Optional<String>> sentence) {
         var groups = new LinkedHashMap<String, List<RenewalHost>>();
-        renewal.hosts()
-                .forEach(host -> sentence.apply(host)
-                        .ifPresent(words -> groups.computeIfAbsent(words, _ -> new ArrayList<>())
-                                .add(host)));
+        for (var host : renewal.hosts()) {
+            sentence.apply(host)
+                    .ifPresent(words -> groups.computeIfAbsent(words, _ -> new ArrayList<>())
+                            .add(host));
+        }
         return groups.entrySet().stream()
                 .map(group -> group.getKey().replaceFirst(HOSTS, listHosts(group.getValue())))
                 .toList();

@@ -65,15 +65,13 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
                 .isPresent()) {
             return Optional.of("A restart would also change its version.");
         }
+        var url = host.seat().peerUrl();
         return renewal.hosts().stream()
                 .filter(other ->
                         !other.equals(host) && other.hasExpired() && (other.needsRestart() || other.staysDue()))
                 .findFirst()
                 .map(other -> "It could not connect to " + other.at() + " again, which shows an expired certificate.")
-                .or(() -> Guard.objection(
-                                new Change.Stop(member.id()),
-                                health,
-                                host.seat().peerUrl())
+                .or(() -> Guard.objection(new Change.Stop(member.id()), health, url)
                         .filter(objection -> objection.reason() != Guard.Reason.LEADER)
                         .map(Guard.Objection::why));
     }

@@ -70,17 +70,16 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
 
     private Planned planOnOwnHost(PlanContext later, Member member, Function<JoinSteps, Planned> next) {
         var url = member.peerUrls().getFirst();
-        return LostHostGuard.findRefusal(now, refusals, member)
-                .or(() -> refusals.checkChange(later.addMemberChange(url), later.health(), url))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> EtcdHost.planOnHost(
-                        url.address(),
-                        now.seen(),
-                        refusals,
-                        place -> ReplaceMember.checkHost(now, member, place, refusals)
-                                .<Planned>map(refusal -> refusal)
-                                .orElseGet(() -> PlanPipeline.planJoin(
-                                        later, refusals, place, later.health().members(), url, next))));
+        var refusal = LostHostGuard.findRefusal(now, refusals, member)
+                .or(() -> refusals.checkChange(later.addMemberChange(url), later.health(), url));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        return EtcdHost.planOnHost(url.address(), now.seen(), refusals, place -> {
+            var unfit = ReplaceMember.checkHost(now, member, place, refusals);
+            var others = later.health().members();
+            return unfit.isPresent() ? unfit.get() : PlanPipeline.planJoin(later, refusals, place, others, url, next);
+        });
     }
 
     private Optional<Member> deadMemberOn(Address host) {

@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
@@ -85,15 +84,16 @@ public final class ReplaceMember extends BuiltInRunbook {
 
     private static Planned planReplacement(PlanContext now, Member failed) {
         var refusals = ReplacementGuards.refusalsFor(failed);
-        return new DataLossGuards(refusals, now)
+        var refusal = new DataLossGuards(refusals, now)
                 .refuseIfUniqueData(failed.address())
                 .or(() -> ReplacementGuards.findRefusal(now, failed))
                 .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals)
                         .map(hands -> hands.replaceMember(now, failed)))
-                .or(() -> LostHostGuard.findRefusal(now, refusals, failed))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> LeftoverCleanupPlanner.planOnCleanHost(
-                        now, failed.address(), refusals, place -> planOnHost(now, failed, place, refusals)));
+                .or(() -> LostHostGuard.findRefusal(now, refusals, failed));
+        return refusal.isPresent()
+                ? refusal.get()
+                : LeftoverCleanupPlanner.planOnCleanHost(
+                        now, failed.address(), refusals, place -> planOnHost(now, failed, place, refusals));
     }
 
     /// Returns why the member should not be rebuilt on its own host.
@@ -121,21 +121,15 @@ public final class ReplaceMember extends BuiltInRunbook {
     }
 
     private static Planned planOnHost(PlanContext now, Member failed, EtcdHost place, RefusalFactory refusals) {
-        return checkHost(now, failed, place, refusals)
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> PlanPipeline.planJoin(
-                        now,
-                        refusals,
-                        place,
-                        otherMembers(now.health(), failed),
-                        failed.peerUrls().getFirst(),
-                        joining -> plan(now, failed, joining)));
-    }
-
-    private static List<Member> otherMembers(ClusterHealth.Clear health, Member failed) {
-        return health.members().stream()
+        var refusal = checkHost(now, failed, place, refusals);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var others = now.health().members().stream()
                 .filter(member -> !member.id().equals(failed.id()))
                 .toList();
+        var url = failed.peerUrls().getFirst();
+        return PlanPipeline.planJoin(now, refusals, place, others, url, joining -> plan(now, failed, joining));
     }
 
     private static Plan plan(PlanContext now, Member failed, JoinSteps joining) {

@@ -65,7 +65,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
         var hosts = now.ask().targets("Y").isEmpty()
                 ? dead.stream().map(Member::address).toList()
                 : now.ask().targets("Y").stream().map(now::resolveHost).toList();
-        return checkArguments(refusals, dead, hosts)
+        var refusal = checkArguments(refusals, dead, hosts)
                 .or(() -> firstRefusal(dead, member -> refuseUnlessDead(now, refusals, member)))
                 .or(() -> firstRefusal(
                         dead, member -> new DataLossGuards(refusals, now).refuseIfUniqueData(member.address())))
@@ -75,9 +75,8 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 .or(() -> checkQuorumGuard(now, refusals, dead))
                 .or(() ->
                         ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(_ -> refuseWithoutLogin(refusals, dead)))
-                .or(() -> firstRefusal(hosts, host -> refuseUnconfiguredHost(now, refusals, host)))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> new MultiReplacePlanner(now, refusals, dead, hosts).plan());
+                .or(() -> firstRefusal(hosts, host -> refuseUnconfiguredHost(now, refusals, host)));
+        return refusal.isPresent() ? refusal.get() : new MultiReplacePlanner(now, refusals, dead, hosts).plan();
     }
 
     private static <T> Optional<Refusal> firstRefusal(List<T> all, Function<T, Optional<Refusal>> guard) {
@@ -88,11 +87,10 @@ public final class ReplaceMembers extends BuiltInRunbook {
         if (Set.copyOf(dead).size() < dead.size() || Set.copyOf(hosts).size() < hosts.size()) {
             return Optional.of(refusals.refuse("A member or a host is named twice.", "Name each once."));
         }
-        return dead.size() == hosts.size()
-                ? Optional.empty()
-                : Optional.of(refusals.refuse(
-                        "Each member needs exactly one host after `with`.",
-                        "Name as many hosts as members, with commas between. A member's own host may be one of them."));
+        return refusals.refuseIf(
+                dead.size() != hosts.size(),
+                "Each member needs exactly one host after `with`.",
+                "Name as many hosts as members, with commas between. A member's own host may be one of them.");
     }
 
     private static Optional<Refusal> refuseUnlessDead(PlanContext now, RefusalFactory refusals, Member member) {
@@ -115,12 +113,10 @@ public final class ReplaceMembers extends BuiltInRunbook {
             return Optional.of(refusals.refuse(
                     at + " does not answer me, but the others follow it as their leader.", Remedy.diagnose(at)));
         }
-        return member.started() && !RemoveMember.mayHaveEndpoint(now, member)
-                ? Optional.of(refusals.refuse(
-                        "No endpoint in my configuration is at " + at + ", so it may be alive.",
-                        Remedy.beforeAskingAgain(
-                                "Add it to the cluster's `endpoints`, and run `systemctl reload quorate`.")))
-                : Optional.empty();
+        return refusals.refuseIf(
+                member.started() && !RemoveMember.mayHaveEndpoint(now, member),
+                "No endpoint in my configuration is at " + at + ", so it may be alive.",
+                Remedy.beforeAskingAgain("Add it to the cluster's `endpoints`, and run `systemctl reload quorate`."));
     }
 
     /// etcd adds no member while a voter is down.
@@ -163,14 +159,13 @@ public final class ReplaceMembers extends BuiltInRunbook {
     }
 
     private static Optional<Refusal> refuseUnconfiguredHost(PlanContext now, RefusalFactory refusals, Address host) {
-        return now.seen().host(host).isPresent()
-                ? Optional.empty()
-                : Optional.of(refusals.refuse(
-                        host + " is not in my configuration, and I connect only to configured hosts.",
-                        "Add `hosts: {\"" + host + "\": {}}` below `"
-                                + now.ask().cluster() + ":` in my configuration, or add it to the `hosts` there."
-                                + " Add its host key to the file that `known-hosts` names: `ssh-keyscan " + host
-                                + "` prints it."
-                                + " Then run `systemctl reload quorate` and ask again. No restart is needed."));
+        return refusals.refuseIf(
+                now.seen().host(host).isEmpty(),
+                host + " is not in my configuration, and I connect only to configured hosts.",
+                "Add `hosts: {\"" + host + "\": {}}` below `"
+                        + now.ask().cluster() + ":` in my configuration, or add it to the `hosts` there."
+                        + " Add its host key to the file that `known-hosts` names: `ssh-keyscan " + host
+                        + "` prints it."
+                        + " Then run `systemctl reload quorate` and ask again. No restart is needed.");
     }
 }

@@ -44,15 +44,14 @@ final class ReplacementRemarks {
         var remarks = new Remarks.Builder();
         if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
             remarks.add(different.words() + ".");
-            different
+            if (different
                     .furthest()
                     .filter(most -> most.members().contains(odd))
-                    .ifPresent(_ -> remarks.add(Remark.aboutHost(
-                            odd.where(),
-                            Remark.Kind.LOSES_WRITES,
-                            "Writes that only " + odd.where()
-                                    + " has will be missing from the cluster. Read its newest keys"
-                                    + " before you approve, and write them again afterwards.")));
+                    .isPresent()) {
+                var words = "Writes that only " + odd.where() + " has will be missing from the cluster. Read its newest"
+                        + " keys before you approve, and write them again afterwards.";
+                remarks.add(Remark.aboutHost(odd.where(), Remark.Kind.LOSES_WRITES, words));
+            }
         }
         remarks.add("The data of " + odd.where() + " is moved aside on its host, not deleted.");
         return remarks.build();

@@ -48,19 +48,15 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
         var url = member.peerUrls().getFirst();
         return EtcdHost.planOnHost(stray.host(), stray.rest(), refusals, place -> {
             var guards = new HostGuards(refusals, stray.rest(), place);
-            return ReplacementGuards.findRefusal(now, member)
+            var refusal = ReplacementGuards.findRefusal(now, member)
                     .or(guards::checkUnit)
                     .or(guards::checkDataDirectory)
                     .or(guards::checkSpace)
-                    .or(() -> new RootCauseGuards(refusals, stray.rest()).checkHost(place))
-                    .<Planned>map(refusal -> refusal)
-                    .orElseGet(() -> PlanPipeline.planJoin(
-                            now,
-                            refusals,
-                            place,
-                            now.health().without(member.id()).members(),
-                            url,
-                            joining -> plan(now, joining)));
+                    .or(() -> new RootCauseGuards(refusals, stray.rest()).checkHost(place));
+            var others = now.health().without(member.id()).members();
+            return refusal.isPresent()
+                    ? refusal.get()
+                    : PlanPipeline.planJoin(now, refusals, place, others, url, joining -> plan(now, joining));
         });
     }
 

@@ -57,16 +57,13 @@ public final class RemoveMember extends BuiltInRunbook {
 
     private static Planned planFor(PlanContext now, Member member) {
         var refusals = new RefusalFactory("I did not plan to remove " + member.where() + ".");
-        return new DataLossGuards(refusals, now)
-                .refuseIfUniqueData(member.address())
+        var data = new DataLossGuards(refusals, now);
+        var refusal = data.refuseIfUniqueData(member.address())
                 .or(() -> BlockingFindings.findDefrag(member.address(), now.seen())
                         .map(refusals::forCause))
                 .or(() -> checkQuorumGuard(now, refusals, member))
-                .or(() -> now.health().healthy(member)
-                        ? new DataLossGuards(refusals, now).refuseIfDataDiffers(member)
-                        : Optional.empty())
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> planByHost(now, refusals, member));
+                .or(() -> now.health().healthy(member) ? data.refuseIfDataDiffers(member) : Optional.empty());
+        return refusal.isPresent() ? refusal.get() : planByHost(now, refusals, member);
     }
 
     private static Planned planByHost(PlanContext now, RefusalFactory refusals, Member member) {
@@ -102,11 +99,9 @@ public final class RemoveMember extends BuiltInRunbook {
     /// If leadership cannot be moved, the leader is stopped before its removal, so the cluster must be able to spare
     /// it.
     private static Optional<Refusal> checkLeaderStop(PlanContext now, RefusalFactory refusals, Member member) {
+        var url = member.peerUrls().getFirst();
         return now.generation() == Generation.V2
-                ? Guard.objection(
-                                new Change.Stop(member.id()),
-                                now.health(),
-                                member.peerUrls().getFirst())
+                ? Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .map(objection -> refusals.refuse(
                                 member.where() + " is the leader, and etcd " + now.version()
                                         + " cannot move leadership, so I would have to stop it first. "
@@ -123,14 +118,15 @@ public final class RemoveMember extends BuiltInRunbook {
 
     private static Planned planOnHost(PlanContext now, RefusalFactory refusals, Member member, EtcdHost place) {
         var guards = new HostGuards(refusals, now.seen(), place);
-        return LeftoverCleanupPlanner.cleanUpOrElse(
-                now,
-                place.address(),
-                () -> guards.checkMember(member, now.health())
-                        .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> runsInAnotherUnit(guards, member)
-                                ? planWithoutHost(now, refusals, member)
-                                : plan(now, member, Optional.of(place))));
+        return LeftoverCleanupPlanner.cleanUpOrElse(now, place.address(), () -> {
+            var refusal = guards.checkMember(member, now.health());
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+            return runsInAnotherUnit(guards, member)
+                    ? planWithoutHost(now, refusals, member)
+                    : plan(now, member, Optional.of(place));
+        });
     }
 
     /// Whether the etcd on the member's host is another, healthy member. The entry is then a leftover or a typo, and

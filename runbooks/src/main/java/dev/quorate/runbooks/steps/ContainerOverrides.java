@@ -90,17 +90,9 @@ record ContainerOverrides(
             List<String> arguments,
             SortedMap<String, String> variables) {
         var path = UnitOverrides.dropInPath(unit, stamp);
-        return new UnitOverrides.Built(new UnitOverrides(
-                path,
-                UnitOverrides.dropInHeader() + lines,
-                file,
-                new HostCheck.Computed(
-                        at,
-                        unit.name(),
-                        unit.environment(),
-                        arguments,
-                        UnitOverrides.dropInOrderWith(unit, path),
-                        variables)));
+        var dropIns = UnitOverrides.dropInOrderWith(unit, path);
+        var computed = new HostCheck.Computed(at, unit.name(), unit.environment(), arguments, dropIns, variables);
+        return new UnitOverrides.Built(new UnitOverrides(path, UnitOverrides.dropInHeader() + lines, file, computed));
     }
 
     private UnitOverrides.Result refuse(String why) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -34,26 +33,21 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
         }
         var dropped = bootstrapFlagFilter(!named)
                 .or(flag -> flag.startsWith("-") && bootstrap.more().containsKey(BootstrapSettings.toVariable(flag)));
-        return buildWithoutFlags(
-                dropped, bootstrap.more().isEmpty() ? "bootstrap flags" : "bootstrap or quota flags", arguments -> {
-                    var unset = unit.environment().keySet().stream()
-                            .filter(variable ->
-                                    BootstrapSettings.isBootstrapVariable(variable) && !settings.containsKey(variable))
-                            .toList();
-                    return buildOverrides(settings, unset, arguments);
-                });
+        var unset = unit.environment().keySet().stream()
+                .filter(variable -> BootstrapSettings.isBootstrapVariable(variable) && !settings.containsKey(variable))
+                .toList();
+        var what = bootstrap.more().isEmpty() ? "bootstrap flags" : "bootstrap or quota flags";
+        return buildWithoutFlags(dropped, what, settings, unset);
     }
 
     UnitOverrides.Result forSingleStart(SortedMap<String, String> settings) {
-        return buildWithoutFlags(
-                flag -> settings.containsKey(BootstrapSettings.toVariable(flag)),
-                "flags of the lone start",
-                arguments -> buildOverrides(settings, List.of(), arguments));
+        Predicate<String> dropped = flag -> settings.containsKey(BootstrapSettings.toVariable(flag));
+        return buildWithoutFlags(dropped, "flags of the lone start", settings, List.of());
     }
 
     /// Makes the override with these flags removed from ExecStart, wherever they appear in it.
     private UnitOverrides.Result buildWithoutFlags(
-            Predicate<String> dropped, String what, Function<List<String>, UnitOverrides.Result> made) {
+            Predicate<String> dropped, String what, SortedMap<String, String> settings, List<String> unset) {
         var arguments = unit.shellText()
                 .map(text -> removeFromShellText(text, dropped))
                 .orElseGet(() -> removeFlags(unit.arguments(), dropped));
@@ -63,20 +57,18 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
                 .filter(flag -> flag.startsWith("-") && dropped.test(flag))
                 .distinct()
                 .toList();
-        return left.isEmpty()
-                ? made.apply(arguments)
-                : new UnitOverrides.Refused(refusals.refuse(
-                        unit.name() + " on " + at + " has " + what + " in "
-                                + (unit.shellText().isPresent()
-                                        ? "the text of its `sh -c`."
-                                        : "a variable that its ExecStart names.")
-                                + " I have to change them for one start, and cannot do that there.",
-                        Remedy.beforeAskingAgain("Take " + String.join(", ", left) + " out of there, and write "
-                                + left.stream()
-                                        .map(flag ->
-                                                "`Environment=\"" + BootstrapSettings.toVariable(flag) + "=VALUE\"`")
-                                        .collect(Collectors.joining(", "))
-                                + " with the same value into a drop-in (`systemctl edit " + unit.name() + "`).")));
+        if (left.isEmpty()) {
+            return buildOverrides(settings, unset, arguments);
+        }
+        var where = unit.shellText().isPresent() ? "the text of its `sh -c`." : "a variable that its ExecStart names.";
+        var lines = left.stream()
+                .map(flag -> "`Environment=\"" + BootstrapSettings.toVariable(flag) + "=VALUE\"`")
+                .collect(Collectors.joining(", "));
+        return new UnitOverrides.Refused(refusals.refuse(
+                unit.name() + " on " + at + " has " + what + " in " + where
+                        + " I have to change them for one start, and cannot do that there.",
+                Remedy.beforeAskingAgain("Take " + String.join(", ", left) + " out of there, and write " + lines
+                        + " with the same value into a drop-in (`systemctl edit " + unit.name() + "`).")));
     }
 
     private UnitOverrides.Result buildOverrides(
@@ -93,17 +85,10 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
                 ? Optional.<UnitOverrides.SettingsFile>empty()
                 : Optional.of(new UnitOverrides.SettingsFile(
                         UnitOverrides.settingsFilePath(stamp, ".env"), "root", renderAssignments(settings, "", "")));
-        return new UnitOverrides.Built(new UnitOverrides(
-                path,
-                renderDropIn(settings, unset, arguments, companion),
-                companion,
-                new HostCheck.Computed(
-                        at,
-                        unit.name(),
-                        environment,
-                        arguments,
-                        UnitOverrides.dropInOrderWith(unit, path),
-                        new TreeMap<>())));
+        var dropIns = UnitOverrides.dropInOrderWith(unit, path);
+        var computed = new HostCheck.Computed(at, unit.name(), environment, arguments, dropIns, new TreeMap<>());
+        var content = renderDropIn(settings, unset, arguments, companion);
+        return new UnitOverrides.Built(new UnitOverrides(path, content, companion, computed));
     }
 
     private String renderDropIn(
@@ -123,14 +108,9 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
     }
 
     private static String renderAssignments(SortedMap<String, String> settings, String before, String after) {
-        var text = new StringBuilder();
-        settings.forEach((key, value) -> text.append(before)
-                .append(key)
-                .append('=')
-                .append(value)
-                .append(after)
-                .append('\n'));
-        return text.toString();
+        return settings.entrySet().stream()
+                .map(setting -> before + setting.getKey() + "=" + setting.getValue() + after + "\n")
+                .collect(Collectors.joining());
     }
 
     /// A percent sign begins a specifier in a unit, and in an EnvironmentFile it does not.

@@ -55,7 +55,7 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
 
     /// Returns whose write-ahead log the data directory holds, if it holds one.
     public Optional<HostView.WalIdentity> wal() {
-        return dataFacts().flatMap(HostView.DataDirectory::wal);
+        return host.wal();
     }
 
     /// Returns the data directory. Call it only after the guards have checked that there is one.

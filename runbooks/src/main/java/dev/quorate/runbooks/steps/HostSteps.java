@@ -296,15 +296,8 @@ public final class HostSteps {
 
     public static Step verifyNextStart(EtcdHost place, Url peerUrl, ClusterId cluster) {
         var at = place.address();
-        return new Step(
-                "Verify that " + at + " will rejoin after a restart",
-                Risk.READ_ONLY,
-                at.value(),
-                new Check.Anything(),
-                new Action.Look(),
-                new HostCheck.RestartsFromLog(at, peerUrl, cluster, originalSettings(place)),
-                new Undo.NotNeeded(),
-                30);
+        var rejoins = new HostCheck.RestartsFromLog(at, peerUrl, cluster, originalSettings(place));
+        return VerifySteps.waitUntil(at.value(), "Verify that " + at + " will rejoin after a restart", rejoins, 30);
     }
 
     public static Step enableUnit(EtcdHost place) {

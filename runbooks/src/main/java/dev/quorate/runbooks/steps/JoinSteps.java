@@ -89,12 +89,11 @@ public record JoinSteps(
             steps.addAll(installOverride());
             steps.add(addMemberStep());
         }
-        steps.add(startStep(
-                Risk.CHANGING,
-                new Undo.By(
-                        "stop etcd on " + at() + " and move its new data aside",
-                        List.of(new Action.Fence(at(), unit()), new Action.SetAside(at(), data(), suffix + "-joined")),
-                        new HostCheck.NoData(at(), data()))));
+        var undo = new Undo.By(
+                "stop etcd on " + at() + " and move its new data aside",
+                List.of(new Action.Fence(at(), unit()), new Action.SetAside(at(), data(), suffix + "-joined")),
+                new HostCheck.NoData(at(), data()));
+        steps.add(startStep(Risk.CHANGING, undo));
         if (joinsAsLearner()) {
             steps.addAll(overrides.lifted().map(this::defragmentSteps).orElseGet(() -> List.of(catchUpStep())));
             if (restartsAsLearner()) {
@@ -246,15 +245,7 @@ public record JoinSteps(
     }
 
     private Step waitStep(String title, Check after, int waitSeconds) {
-        return new Step(
-                title,
-                Risk.READ_ONLY,
-                peerUrl.toString(),
-                new Check.Anything(),
-                new Action.Look(),
-                after,
-                new Undo.NotNeeded(),
-                waitSeconds);
+        return VerifySteps.waitUntil(peerUrl.toString(), title, after, waitSeconds);
     }
 
     private Step promoteStep() {

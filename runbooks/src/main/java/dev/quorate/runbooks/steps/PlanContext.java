@@ -167,7 +167,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         };
     }
 
-    /// Like `backup`, but avoids the host of the leaving member if another host has the data too.
+    /// Like `snapshotStep`, but avoids the host of the leaving member if another host has the data too.
     public Step snapshotStepBefore(Member leaves) {
         return switch (generation()) {
             case V2 ->
@@ -189,11 +189,10 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         return trustedVoters()
                 .sorted(sourcePreference().reversed())
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
-                .flatMap(view ->
-                        EtcdHost.findHolderOf(
-                                seen.host(view.endpoint().address()),
-                                view.status().memberId())
-                                .stream());
+                .flatMap(view -> {
+                    var host = seen.host(view.endpoint().address());
+                    return EtcdHost.findHolderOf(host, view.status().memberId()).stream();
+                });
     }
 
     private Step v3SnapshotStep() {

@@ -30,11 +30,8 @@ public final class VerifySteps {
 
     /// Verifies that at least this many voters are healthy.
     public static Step votersHealthy(Ask ask, int voters, int waitSeconds) {
-        return waitUntil(
-                ask,
-                "Verify that " + voters + " voters are healthy",
-                new ClusterCheck.HealthyVoters(voters),
-                waitSeconds);
+        var check = new ClusterCheck.HealthyVoters(voters);
+        return waitUntil(ask, "Verify that " + voters + " voters are healthy", check, waitSeconds);
     }
 
     private static String allHealthyTitle(int voters) {
@@ -65,14 +62,12 @@ public final class VerifySteps {
     }
 
     public static Step waitUntil(Ask ask, String title, Check after, int waitSeconds) {
+        return waitUntil(ask.cluster().value(), title, after, waitSeconds);
+    }
+
+    static Step waitUntil(String target, String title, Check after, int waitSeconds) {
+        var before = new Check.Anything();
         return new Step(
-                title,
-                Risk.READ_ONLY,
-                ask.cluster().value(),
-                new Check.Anything(),
-                new Action.Look(),
-                after,
-                new Undo.NotNeeded(),
-                waitSeconds);
+                title, Risk.READ_ONLY, target, before, new Action.Look(), after, new Undo.NotNeeded(), waitSeconds);
     }
 }
