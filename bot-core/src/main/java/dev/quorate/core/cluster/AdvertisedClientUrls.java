@@ -1,7 +1,6 @@
 package dev.quorate.core.cluster;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /// What members advertise to clients. etcd checks none of it, and the bot never dials it.
 public record AdvertisedClientUrls(ClusterState seen) {
@@ -9,9 +8,7 @@ public record AdvertisedClientUrls(ClusterState seen) {
     /// Returns all that etcd lists for this member.
     public List<Url> advertisedBy(Member member) {
         return seen.answered().stream()
-                .flatMap(view -> view.reading() instanceof EndpointView.Current current
-                        ? current.members().stream()
-                        : Stream.empty())
+                .flatMap(view -> view.currentMembers().stream())
                 .filter(listed -> listed.id().equals(member.id()))
                 .findFirst()
                 .orElse(member)

@@ -2,10 +2,11 @@ package dev.quorate.core.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// Computes who votes and who is healthy before a change, at its worst moment, and after it. Members are identified by
-/// peer URL, because a member that is yet to be added has no id.
+/// Quorum arithmetic: who votes and who is healthy before a change, at its worst moment, and after it. Members are
+/// identified by peer URL, because a member that is yet to be added has no id.
 public record Arithmetic(List<Seat> seats) {
     /// A member, reduced to what the quorum depends on. `id` is NOBODY for a member that is only planned.
     public record Seat(MemberId id, Url peerUrl, String where, boolean voter, boolean healthy) {
@@ -23,14 +24,9 @@ public record Arithmetic(List<Seat> seats) {
     }
 
     public static Arithmetic of(ClusterHealth.Clear health) {
-        return new Arithmetic(health.members().stream()
-                .map(member -> new Seat(
-                        member.id(),
-                        member.peerUrls().getFirst(),
-                        member.where(),
-                        member.voter(),
-                        health.healthy(member)))
-                .toList());
+        Function<Member, Seat> toSeat =
+                one -> new Seat(one.id(), one.peerUrls().getFirst(), one.where(), one.voter(), health.healthy(one));
+        return new Arithmetic(health.members().stream().map(toSeat).toList());
     }
 
     public Quorum quorum() {

@@ -7,15 +7,14 @@ import java.util.stream.Collectors;
 /// and the next mount or boot hides it. If they are a majority, all of them may have started with empty directories.
 public record BesideDisk(ClusterHealth.Clear health, List<HostView.Reached> hosts) {
     public static BesideDisk in(ClusterState seen, ClusterHealth.Clear health) {
-        return new BesideDisk(
-                health,
-                health.healthyVoters().stream()
-                        .flatMap(member -> seen.answeringAs(member.id()).stream())
-                        .flatMap(view -> seen.host(view.endpoint().address()).stream())
-                        .filter(HostView.Reached.class::isInstance)
-                        .map(HostView.Reached.class::cast)
-                        .filter(host -> !host.facts().symptoms().absentMounts().isEmpty())
-                        .toList());
+        var hosts = health.healthyVoters().stream()
+                .flatMap(member -> seen.answeringAs(member.id()).stream())
+                .flatMap(view -> seen.host(view.endpoint().address()).stream())
+                .filter(HostView.Reached.class::isInstance)
+                .map(HostView.Reached.class::cast)
+                .filter(host -> !host.facts().symptoms().absentMounts().isEmpty())
+                .toList();
+        return new BesideDisk(health, hosts);
     }
 
     public boolean isMajority() {

@@ -34,18 +34,17 @@ public record BlockedMember(Member member, boolean certain) {
         }
         // A flag at 0 proves nothing. Who repeats `etcdctl defrag` after its timeout queues a second one, and the end
         // of the first clears the flag.
+        var isSilent = view.filter(EndpointView.Answered.class::isInstance).isEmpty();
+        var mayListen = view.map(found -> mayListen(seen, found)).orElse(true);
         var mayBe = member.started()
                 && member.voter()
-                && view.filter(EndpointView.Answered.class::isInstance).isEmpty()
-                && hasActivePeers(seen, member)
-                        .orElseGet(
-                                () -> view.map(found -> mayListen(seen, found)).orElse(true));
+                && isSilent
+                && hasActivePeers(seen, member).orElse(mayListen);
         return Optional.of(new BlockedMember(member, false)).filter(_ -> mayBe);
     }
 
     private static boolean isOfAnotherCluster(ClusterState seen, ClusterHealth.Clear health, Member member) {
-        return seen.host(member.address())
-                .flatMap(Lineage::logOn)
+        return seen.clusterIdOn(member.address())
                 .filter(id -> !id.equals(health.id()))
                 .isPresent();
     }

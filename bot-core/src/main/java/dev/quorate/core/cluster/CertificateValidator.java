@@ -47,18 +47,20 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
 
     /// Judges the authority that kubeadm would sign with. It must be the one of the present certificates.
     public Optional<Fault> checkSigner(Credentials.Pem signer) {
-        return signer.content()
-                .map(bundle -> bundle.each().getFirst())
-                .map(ca -> checkDates(signer.path(), ca)
-                        .or(() -> findFirstFault(pair -> pair.current()
-                                .chain()
-                                .filter(chain -> !chain.isSignedBy(ca))
-                                .flatMap(_ -> faultAt(
-                                        Fault.Kind.AUTHORITY,
-                                        signer.path(),
-                                        "has not signed " + pair.current().path()))
-                                .or(() -> checkTrust(pair.use(), signer.path(), ca)))))
-                .orElseGet(() -> faultAt(Fault.Kind.OTHER, signer.path(), "holds no certificate"));
+        var path = signer.path();
+        if (signer.content().isEmpty()) {
+            return faultAt(path, "holds no certificate");
+        }
+        var ca = signer.content().get().each().getFirst();
+        return checkDates(path, ca)
+                .or(() -> findFirstFault(pair -> {
+                    var current = pair.current();
+                    return current.chain()
+                                    .filter(chain -> !chain.isSignedBy(ca))
+                                    .isPresent()
+                            ? faultAt(Fault.Kind.AUTHORITY, path, "has not signed " + current.path())
+                            : checkTrust(pair.use(), path, ca);
+                }));
     }
 
     private Optional<Fault> findFirstFault(Function<KeyPair, Optional<Fault>> judge) {
@@ -67,48 +69,44 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                 .findFirst();
     }
 
-    private Optional<Fault> checkContent(KeyPair pair, CertificateFile certificateFile) {
-        var path = certificateFile.path();
-        return certificateFile
-                .chain()
-                .map(chain -> certificateFile
-                        .keyFault()
-                        .map(why -> new Fault(Fault.Kind.OTHER, "on " + host + ", " + why))
-                        .or(() -> checkTrust(pair.use(), path, chain))
-                        .or(() -> checkDates(path, chain))
-                        .or(() -> chain.findFlaw().flatMap(flaw -> faultAt(Fault.Kind.OTHER, path, flaw)))
-                        .or(() -> checkUsages(path, chain, isShownAsServer(pair.use()), isShownAsClient(pair.use()))))
-                .orElseGet(() -> faultAt(Fault.Kind.OTHER, path, "holds no certificate"));
+    private Optional<Fault> checkContent(KeyPair pair, CertificateFile file) {
+        var path = file.path();
+        if (file.chain().isEmpty()) {
+            return faultAt(path, "holds no certificate");
+        }
+        var chain = file.chain().get();
+        return file.keyFault()
+                .map(why -> new Fault(Fault.Kind.OTHER, "on " + host + ", " + why))
+                .or(() -> checkTrust(pair.use(), path, chain))
+                .or(() -> checkDates(path, chain))
+                .or(() -> chain.findFlaw().flatMap(flaw -> faultAt(path, flaw)))
+                .or(() -> checkUsages(path, chain, isShownAsServer(pair.use()), isShownAsClient(pair.use())));
     }
 
     private Optional<Fault> compareWithCurrent(KeyPair pair, CertificateFile staged) {
         var path = staged.path();
         var next = staged.chain().orElseThrow();
-        return pair.current()
-                .chain()
-                .flatMap(old -> checkSameAuthority(path, old, next)
-                        .or(() -> checkNames(staged, next, old.names()))
-                        .or(() -> checkUsages(
-                                path, next, pair.use() != Use.CLIENT && old.servesServer(), old.servesClient()))
-                        .or(() -> checkCommonName(path, old, next))
-                        .or(() -> next.until().isAfter(old.until())
-                                ? Optional.empty()
-                                : faultAt(
-                                        Fault.Kind.OTHER,
-                                        path,
-                                        "ends on " + Utc.day(next.until()) + ", no later than the old certificate")));
+        if (pair.current().chain().isEmpty()) {
+            return Optional.empty();
+        }
+        var old = pair.current().chain().get();
+        return checkSameAuthority(path, old, next)
+                .or(() -> checkNames(staged, next, old.names()))
+                .or(() -> checkUsages(path, next, pair.use() != Use.CLIENT && old.servesServer(), old.servesClient()))
+                .or(() -> checkCommonName(path, old, next))
+                .or(() -> next.until().isAfter(old.until())
+                        ? Optional.empty()
+                        : faultAt(path, "ends on " + Utc.day(next.until()) + ", no later than the old certificate"));
     }
 
     private Optional<Fault> checkUnrenewed(KeyPair pair) {
-        return pair.current()
-                .chain()
+        var file = pair.current();
+        return file.chain()
                 .map(CertificateChain::until)
-                .filter(until -> until.isBefore(seen.at().plus(ClusterCertificates.DUE)))
-                .flatMap(until -> faultAt(
-                        Fault.Kind.OTHER,
-                        pair.current().path(),
-                        "has no new certificate beside it, and its end is " + Utc.day(until)))
-                .or(() -> checkContent(pair, pair.current()));
+                .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.DUE)))
+                .flatMap(
+                        end -> faultAt(file.path(), "has no new certificate beside it, and its end is " + Utc.day(end)))
+                .or(() -> checkContent(pair, file));
     }
 
     private static boolean isShownAsServer(Use use) {
@@ -127,11 +125,9 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
 
     private Optional<Fault> checkUsages(String path, CertificateChain chain, boolean asServer, boolean asClient) {
         if (asServer && !chain.servesServer()) {
-            return faultAt(Fault.Kind.OTHER, path, "lacks the usage serverAuth");
+            return faultAt(path, "lacks the usage serverAuth");
         }
-        return asClient && !chain.servesClient()
-                ? faultAt(Fault.Kind.OTHER, path, "lacks the usage clientAuth")
-                : Optional.empty();
+        return asClient && !chain.servesClient() ? faultAt(path, "lacks the usage clientAuth") : Optional.empty();
     }
 
     /// A peer certificate without names is taken from any address, and DNS discovery checks the domain instead.
@@ -149,40 +145,31 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         };
     }
 
-    private Optional<Fault> checkNames(CertificateFile certificateFile, CertificateChain chain, List<String> needed) {
+    private Optional<Fault> checkNames(CertificateFile file, CertificateChain chain, List<String> needed) {
         return needed.stream()
                 .filter(name -> !chain.isFor(name))
                 .findFirst()
-                .flatMap(name -> faultAt(
-                        Fault.Kind.OTHER,
-                        certificateFile.path(),
-                        "lacks the name " + CertificateChain.sanitizeName(name)));
+                .flatMap(name -> faultAt(file.path(), "lacks the name " + CertificateChain.sanitizeName(name)));
     }
 
     /// etcd takes the common name for the user, and `--peer-cert-allowed-cn` goes by it.
     private Optional<Fault> checkCommonName(String path, CertificateChain old, CertificateChain next) {
-        return old.commonName().equals(next.commonName())
-                ? Optional.empty()
-                : faultAt(
-                        Fault.Kind.OTHER,
-                        path,
-                        "has the common name "
-                                + CertificateChain.sanitizeName(
-                                        next.commonName().orElse("-")) + " in place of "
-                                + CertificateChain.sanitizeName(old.commonName().orElse("-")));
+        if (old.commonName().equals(next.commonName())) {
+            return Optional.empty();
+        }
+        var oldName = CertificateChain.sanitizeName(old.commonName().orElse("-"));
+        var newName = CertificateChain.sanitizeName(next.commonName().orElse("-"));
+        return faultAt(path, "has the common name " + newName + " in place of " + oldName);
     }
 
     /// It has to be valid by the clock of everybody who checks it.
     private Optional<Fault> checkDates(String path, CertificateChain chain) {
-        var clocks = Stream.concat(
-                        Stream.of(seen.at()),
-                        clusterCertificates().hosts().values().stream().map(HostCertificates::clock))
-                .sorted()
-                .toList();
+        var hostClocks = clusterCertificates().hosts().values().stream().map(HostCertificates::clock);
+        var clocks = Stream.concat(Stream.of(seen.at()), hostClocks).sorted().toList();
         for (var link : chain.each()) {
             var what = link.leaf().equals(chain.leaf()) ? "" : "has an intermediate authority that ";
             if (link.until().isBefore(clocks.getLast())) {
-                return faultAt(Fault.Kind.OTHER, path, what + "expired on " + Utc.day(link.until()));
+                return faultAt(path, what + "expired on " + Utc.day(link.until()));
             }
             if (link.from().isAfter(clocks.getFirst())) {
                 return faultAt(Fault.Kind.PASSING, path, what + "is not valid before " + Utc.day(link.from()));
@@ -192,11 +179,11 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     }
 
     private Optional<Fault> checkTrust(Use use, String path, CertificateChain chain) {
-        for (var judge : findTrustFiles(use).entrySet()) {
-            var bundle = judge.getValue().content();
-            var file = judge.getValue().path() + " on " + judge.getKey();
+        for (var trusted : findTrustFiles(use).entrySet()) {
+            var bundle = trusted.getValue().content();
+            var file = trusted.getValue().path() + " on " + trusted.getKey();
             if (bundle.isEmpty()) {
-                return faultAt(Fault.Kind.OTHER, path, "cannot be checked, because I cannot read " + file);
+                return faultAt(path, "cannot be checked, because I cannot read " + file);
             }
             if (!chain.isSignedBy(bundle.get())) {
                 return faultAt(Fault.Kind.AUTHORITY, path, "is from an authority that " + file + " does not trust");
@@ -211,17 +198,16 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
 
     /// Returns the CA files that have to trust a certificate of this use, by where they are.
     private Map<String, Credentials.Pem> findTrustFiles(Use use) {
-        var judges = new LinkedHashMap<String, Credentials.Pem>();
+        var files = new LinkedHashMap<String, Credentials.Pem>();
         if (use == Use.SERVER) {
-            clusterCertificates().own().authority().ifPresent(file -> judges.put("my machine", file));
+            clusterCertificates().own().authority().ifPresent(file -> files.put("my machine", file));
         } else {
-            clusterCertificates()
-                    .hosts()
-                    .forEach((at, theirs) -> Optional.ofNullable(
-                                    theirs.authorities().get(use.isBetweenMembers() ? Use.PEER : Use.CLIENT))
-                            .ifPresent(file -> judges.put(at.value(), file)));
+            clusterCertificates().hosts().forEach((at, theirs) -> {
+                var file = theirs.authorities().get(use.isBetweenMembers() ? Use.PEER : Use.CLIENT);
+                Optional.ofNullable(file).ifPresent(ca -> files.put(at.value(), ca));
+            });
         }
-        return judges;
+        return files;
     }
 
     /// A CA file may hold two authorities. Clients, and hosts that are away, may still know only the old one.
@@ -239,13 +225,15 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     }
 
     private Optional<Fault> checkPeerRefusals() {
-        return found.connections().refusedBy().stream()
-                .findFirst()
-                .map(peer -> new Fault(
-                        Fault.Kind.PASSING,
-                        "etcd on " + peer.host()
-                                + " (see \"rejected connection\" in its log) turns away the new peer certificate of "
-                                + host));
+        return found.connections().refusedBy().stream().findFirst().map(peer -> {
+            var why = "etcd on " + peer.host()
+                    + " (see \"rejected connection\" in its log) turns away the new peer certificate of " + host;
+            return new Fault(Fault.Kind.PASSING, why);
+        });
+    }
+
+    private Optional<Fault> faultAt(String path, String predicate) {
+        return faultAt(Fault.Kind.OTHER, path, predicate);
     }
 
     private Optional<Fault> faultAt(Fault.Kind kind, String path, String predicate) {

@@ -66,15 +66,9 @@ public sealed interface ClusterHealth permits Picture {
         public Clear without(MemberId gone) {
             var rest = new TreeMap<>(health);
             rest.remove(gone);
-            return new Clear(
-                    id,
-                    members.stream().filter(member -> !member.id().equals(gone)).toList(),
-                    leader,
-                    term,
-                    revision,
-                    alarms,
-                    rest,
-                    agreeing);
+            var others =
+                    members.stream().filter(member -> !member.id().equals(gone)).toList();
+            return new Clear(id, others, leader, term, revision, alarms, rest, agreeing);
         }
 
         /// Returns a copy without CORRUPT alarms.
@@ -84,15 +78,8 @@ public sealed interface ClusterHealth permits Picture {
 
         /// Returns a copy without the alarms of this kind.
         public Clear disarmed(Alarm.Kind kind) {
-            return new Clear(
-                    id,
-                    members,
-                    leader,
-                    term,
-                    revision,
-                    alarms.stream().filter(alarm -> alarm.kind() != kind).toList(),
-                    health,
-                    agreeing);
+            var others = alarms.stream().filter(alarm -> alarm.kind() != kind).toList();
+            return new Clear(id, members, leader, term, revision, others, health, agreeing);
         }
 
         /// Whether the alarm NOSPACE is raised.
@@ -123,6 +110,10 @@ public sealed interface ClusterHealth permits Picture {
 
         public List<Member> healthyVoters() {
             return voters().stream().filter(this::healthy).toList();
+        }
+
+        public List<Member> downVoters() {
+            return voters().stream().filter(voter -> !healthy(voter)).toList();
         }
 
         /// Returns the etcd version of each healthy member.
@@ -189,28 +180,16 @@ public sealed interface ClusterHealth permits Picture {
         var health = new TreeMap<MemberId, Health>();
         var members = new AdvertisedClientUrls(state).dropForeignUrls(reading.members());
         members.forEach(member -> health.put(member.id(), assessMember(state, member, leader, term)));
-        var clear = new Clear(
-                newest.status().clusterId(),
-                members,
-                leader,
-                term,
-                current.stream()
-                        .mapToLong(view -> ((EndpointView.Current) view.reading()).revision())
-                        .max()
-                        .orElse(0),
-                reading.alarms(),
-                health);
-        return state.hashes().isEmpty()
-                ? clear
-                : new Clear(
-                        clear.id(),
-                        clear.members(),
-                        leader,
-                        term,
-                        clear.revision(),
-                        clear.alarms(),
-                        health,
-                        DataComparison.agreeing(state, clear));
+        var revision = current.stream()
+                .mapToLong(view -> ((EndpointView.Current) view.reading()).revision())
+                .max()
+                .orElse(0);
+        var clear = new Clear(newest.status().clusterId(), members, leader, term, revision, reading.alarms(), health);
+        if (state.hashes().isEmpty()) {
+            return clear;
+        }
+        var agreeing = DataComparison.agreeing(state, clear);
+        return new Clear(clear.id(), members, leader, term, revision, clear.alarms(), health, agreeing);
     }
 
     private static Health assessMember(ClusterState state, Member member, MemberId leader, long term) {
@@ -235,15 +214,15 @@ public sealed interface ClusterHealth permits Picture {
         if (!member.started()) {
             return "it has never started";
         }
-        return state.endpoints().stream()
-                .filter(view -> view instanceof EndpointView.Silent
-                        && member.isAt(view.endpoint().address()))
-                .map(view -> ((EndpointView.Silent) view).why())
-                .findFirst()
-                .orElse(
-                        state.asked(member)
-                                ? "none of the configured endpoints answers as this member"
-                                : "no configured endpoint is at its address, so I did not ask it");
+        for (var view : state.endpoints()) {
+            if (view instanceof EndpointView.Silent silent
+                    && member.isAt(view.endpoint().address())) {
+                return silent.why();
+            }
+        }
+        return state.asked(member)
+                ? "none of the configured endpoints answers as this member"
+                : "no configured endpoint is at its address, so I did not ask it";
     }
 
     /// Returns contradictions between endpoints. Two linearizable reads in one observation may differ while a change
@@ -257,8 +236,7 @@ public sealed interface ClusterHealth permits Picture {
                     view.endpoint() + " belongs to cluster " + view.status().clusterId() + "."));
         }
         if (current.stream().skip(1).anyMatch(view -> !haveSameMembers(view, current.getFirst()))) {
-            current.forEach(view -> reasons.add(
-                    view.endpoint() + " lists " + describeMembers((EndpointView.Current) view.reading()) + "."));
+            current.forEach(view -> reasons.add(view.endpoint() + " lists " + describeMembers(view) + "."));
         }
         if (reasons.isEmpty()) {
             current.stream()
@@ -270,13 +248,12 @@ public sealed interface ClusterHealth permits Picture {
     }
 
     private static boolean haveSameMembers(EndpointView.Answered one, EndpointView.Answered other) {
-        var ours = (EndpointView.Current) one.reading();
-        var theirs = (EndpointView.Current) other.reading();
-        return ours.members().equals(theirs.members()) || describeMembers(ours).equals(describeMembers(theirs));
+        return one.currentMembers().equals(other.currentMembers())
+                || describeMembers(one).equals(describeMembers(other));
     }
 
-    private static String describeMembers(EndpointView.Current reading) {
-        return reading.members().stream()
+    private static String describeMembers(EndpointView.Answered view) {
+        return view.currentMembers().stream()
                 .map(member -> member.id() + (member.learner() ? " (learner)" : "") + " at " + member.peerUrls())
                 .collect(Collectors.joining(", "));
     }
@@ -284,11 +261,9 @@ public sealed interface ClusterHealth permits Picture {
     private static List<String> describeEndpoints(ClusterState state) {
         return state.endpoints().stream()
                 .map(view -> switch (view) {
-                    case EndpointView.Answered answered ->
-                        answered.endpoint() + " answers, but "
-                                + (answered.reading() instanceof EndpointView.NotCurrent(var why, _)
-                                        ? why
-                                        : "reads");
+                    case EndpointView.Answered(var url, _, _, var reading) ->
+                        url + " answers, but "
+                                + (reading instanceof EndpointView.NotCurrent(var why, _) ? why : "reads");
                     case EndpointView.Silent silent -> silent.endpoint() + ": " + silent.why();
                 })
                 .toList();

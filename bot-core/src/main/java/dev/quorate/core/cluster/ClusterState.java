@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// One observation of one cluster: each endpoint, each host, and the snapshots on the bot's disk. All views were
@@ -113,9 +114,8 @@ public record ClusterState(
 
     /// Returns every host that was observed or that answers at an endpoint.
     public List<Address> addresses() {
-        return Stream.concat(
-                        hosts.stream().map(HostView::address),
-                        answered().stream().map(view -> view.endpoint().address()))
+        var answering = answered().stream().map(view -> view.endpoint().address());
+        return Stream.concat(hosts.stream().map(HostView::address), answering)
                 .distinct()
                 .toList();
     }
@@ -123,11 +123,10 @@ public record ClusterState(
     /// Whether a log on this host would be that of a former member: the host has no endpoint, starts no etcd, and no
     /// member list has the member of its log.
     public boolean isRetired(Address host) {
+        Predicate<MemberId> isListed =
+                id -> lastMemberList().stream().map(Member::id).anyMatch(id::equals);
         return seemsRetired(host)
-                && wal(host)
-                        .filter(log -> lastMemberList().stream()
-                                .anyMatch(member -> member.id().equals(log.member())))
-                        .isEmpty();
+                && wal(host).filter(log -> isListed.test(log.member())).isEmpty();
     }
 
     boolean seemsRetired(Address host) {
@@ -147,6 +146,16 @@ public record ClusterState(
 
     public Optional<HostView.WalIdentity> wal(Address address) {
         return host(address).flatMap(HostView::wal);
+    }
+
+    /// Returns how far the database on this host goes, if it was read.
+    public Optional<DatabaseEnd> database(Address address) {
+        return data(address).flatMap(HostView.DataDirectory::database);
+    }
+
+    /// Returns the id of the cluster whose log is on this host.
+    Optional<ClusterId> clusterIdOn(Address address) {
+        return wal(address).map(HostView.WalIdentity::cluster);
     }
 
     public Optional<HostView.UnitFacts> unit(Address address) {
@@ -267,8 +276,7 @@ public record ClusterState(
     /// Whether this host holds a log from before a restore, while the restored cluster serves. It can never rejoin.
     public boolean holdsOutdatedLog(Address host) {
         return health() instanceof ClusterHealth.Clear clear
-                && host(host)
-                        .flatMap(Lineage::logOn)
+                && clusterIdOn(host)
                         .filter(id -> lineage.supersedes(clear.id(), id))
                         .isPresent();
     }

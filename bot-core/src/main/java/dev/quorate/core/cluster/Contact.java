@@ -2,7 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.util.List;
 
-/// What a bare connection to a port shows, before etcd's API is used.
+/// The result of a TCP or TLS connection attempt to a port, before etcd's API is used.
 public sealed interface Contact {
 
     record Untried() implements Contact {}

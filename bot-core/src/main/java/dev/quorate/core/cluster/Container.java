@@ -99,13 +99,13 @@ public record Container(
 
     /// Translates the path by the innermost mount. Empty for a path that only the container has.
     public Optional<String> onHost(String inside) {
+        var path = normalizePath(inside);
         return mounts.entrySet().stream()
-                .filter(mount -> (normalizePath(inside) + "/").startsWith(normalizePath(mount.getKey()) + "/"))
+                .filter(mount -> (path + "/").startsWith(normalizePath(mount.getKey()) + "/"))
                 .max(Comparator.comparingInt(mount -> mount.getKey().length()))
                 .filter(mount -> mount.getValue().startsWith("/"))
                 .map(mount -> normalizePath(mount.getValue())
-                        + normalizePath(inside)
-                                .substring(normalizePath(mount.getKey()).length()));
+                        + path.substring(normalizePath(mount.getKey()).length()));
     }
 
     static String normalizePath(String path) {

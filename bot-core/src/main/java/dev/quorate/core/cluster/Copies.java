@@ -7,6 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Compares the cluster's data with the data on hosts where etcd is not running. A majority is healthy no matter what
 /// it holds: members that return with empty or old disks outvote the one that has the data.
@@ -67,8 +68,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// Another change at the same revision stays another one, whenever either was read.
     private boolean hasForked(Address host) {
-        return seen.data(host)
-                .flatMap(DataDirectory::database)
+        return seen.database(host)
                 .filter(stored -> stored.shared() == Shared.NO)
                 .isPresent();
     }
@@ -80,10 +80,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// A cluster never catches up with data under another id, so the order of the readings does not matter there.
     private boolean hasSameId(Address host) {
-        return seen.host(host)
-                .flatMap(Lineage::logOn)
-                .filter(cluster.id()::equals)
-                .isPresent();
+        return seen.clusterIdOn(host).equals(Optional.of(cluster.id()));
     }
 
     private Standing compareIgnoringTime(Address host) {
@@ -101,11 +98,10 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// Returns the hosts whose silent member commits entries. It has a quorum, whatever the endpoints say.
     public static List<Address> growing(ClusterState seen) {
+        Predicate<DataDirectory> grows =
+                data -> data.database().filter(DatabaseEnd::growing).isPresent();
         return seen.hosts().stream()
-                .filter(host -> host.data()
-                        .flatMap(DataDirectory::database)
-                        .filter(DatabaseEnd::growing)
-                        .isPresent())
+                .filter(host -> host.data().filter(grows).isPresent())
                 .map(HostView::address)
                 .toList();
     }
@@ -122,22 +118,16 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// disks have founded while this one kept its data. Its log has the id of a founder that this cluster has
     /// since removed, and is younger than a healthy member's.
     public boolean hasFoundedSecondCluster(Address host) {
-
-        return standing(host) instanceof Apart
-                && hasSameId(host)
-                && lost().isEmpty()
-                && seen.wal(host)
-                        .filter(log -> Lineage.isFounder(log.member(), seen)
-                                && cluster.member(log.member()).isEmpty())
-                        .isPresent()
-                && seen.data(host)
-                        .flatMap(DataDirectory::times)
-                        .filter(times -> !times.isOfACopy())
-                        .flatMap(DataTimes::born)
-                        .filter(born -> creationTimes().stream()
-                                .flatMap(Optional::stream)
-                                .anyMatch(born::isAfter))
-                        .isPresent();
+        if (!(standing(host) instanceof Apart) || !hasSameId(host) || lost().isPresent()) {
+            return false;
+        }
+        var member = seen.wal(host).orElseThrow().member();
+        var times = seen.data(host).flatMap(DataDirectory::times);
+        var born = times.filter(known -> !known.isOfACopy()).flatMap(DataTimes::born);
+        return Lineage.isFounder(member, seen)
+                && cluster.member(member).isEmpty()
+                && born.isPresent()
+                && creationTimes().stream().flatMap(Optional::stream).anyMatch(born.get()::isAfter);
     }
 
     /// Returns the command to advise for a host with data that the cluster lacks.
@@ -228,13 +218,9 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// Checks whether the cluster has compacted the change that it was asked for, and no healthy member's data is
     /// known to be older than this copy's last write. Not every file system records creation times.
     private boolean isUnsure(DataDirectory data) {
-        return data.database()
-                        .filter(stored -> stored.shared() == Shared.UNKNOWN && stored.revision() > 1)
-                        .flatMap(DatabaseEnd::newest)
-                        .isPresent()
-                && creationTimes().stream()
-                        .noneMatch(born ->
-                                born.filter(at -> !wasWrittenBefore(data, at)).isPresent());
+        var stored = data.database().filter(end -> end.shared() == Shared.UNKNOWN && end.revision() > 1);
+        return stored.flatMap(DatabaseEnd::newest).isPresent()
+                && creationTimes().stream().flatMap(Optional::stream).allMatch(born -> wasWrittenBefore(data, born));
     }
 
     private static boolean wasWrittenBefore(DataDirectory data, Instant born) {
@@ -249,9 +235,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private boolean isOlderThanAllOthers(DataDirectory data) {
         var births = creationTimes();
         return !births.isEmpty()
-                && births.stream()
-                        .allMatch(born ->
-                                born.filter(at -> wasWrittenBefore(data, at)).isPresent());
+                && births.stream().allMatch(born -> born.isPresent() && wasWrittenBefore(data, born.get()));
     }
 
     /// Returns when the data of each healthy voter was created.
@@ -273,13 +257,12 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         var byRevision =
                 cluster.revision() > 0 && other.flatMap(DataDirectory::database).isPresent();
         var hold = Amounts.plural(cluster.healthyVoters().size(), " holds ", " hold ");
-        return !byRevision
-                ? hold + "log index " + committedIndex()
-                : hold + "revision " + cluster.revision()
-                        + (other.filter(data -> isAheadOfCluster(data) && !hasHigherRevision(data))
-                                        .isPresent()
-                                ? " and log index " + committedIndex()
-                                : "");
+        if (!byRevision) {
+            return hold + "log index " + committedIndex();
+        }
+        var byIndexToo = other.filter(data -> isAheadOfCluster(data) && !hasHigherRevision(data));
+        return hold + "revision " + cluster.revision()
+                + (byIndexToo.isPresent() ? " and log index " + committedIndex() : "");
     }
 
     private String describeExtent(DataDirectory data) {

@@ -41,27 +41,20 @@ public record Copy(
 
     /// The endpoint may know the host by another name.
     private static Optional<EndpointView.Answered> findAnswerOf(Address host, ClusterState seen) {
-        return seen.findAnswerAt(host)
-                .or(() -> seen.wal(host)
-                        .filter(_ -> seen.unit(host)
-                                .filter(HostView.UnitFacts::running)
-                                .isPresent())
-                        .flatMap(log -> seen.answeringAs(log.member())));
+        var running = seen.unit(host).filter(HostView.UnitFacts::running);
+        var log = running.flatMap(_ -> seen.wal(host));
+        return seen.findAnswerAt(host).or(() -> log.flatMap(own -> seen.answeringAs(own.member())));
     }
 
     public static Optional<Copy> of(HostView.DataDirectory data, Lineage lineage) {
-        return DataExtent.of(data)
-                .map(extent -> new Copy(
-                        data.end().isPresent() ? Source.LOG : Source.DATABASE,
-                        data.wal().map(HostView.WalIdentity::cluster),
-                        extent,
-                        data.end(),
-                        lineage));
+        var source = data.end().isPresent() ? Source.LOG : Source.DATABASE;
+        var cluster = data.wal().map(HostView.WalIdentity::cluster);
+        return DataExtent.of(data).map(extent -> new Copy(source, cluster, extent, data.end(), lineage));
     }
 
     public static Copy of(EndpointView.Status status, Lineage lineage) {
-        return new Copy(
-                Source.STATUS, Optional.of(status.clusterId()), DataExtent.of(status), Optional.empty(), lineage);
+        var cluster = Optional.of(status.clusterId());
+        return new Copy(Source.STATUS, cluster, DataExtent.of(status), Optional.empty(), lineage);
     }
 
     /// Returns what the quorum serves. etcd 2 has no revisions, and some of its releases report no index.
@@ -70,12 +63,9 @@ public record Copy(
                 .mapToLong(view -> view.status().raftIndex())
                 .max()
                 .orElse(0);
-        return new Copy(
-                committed > 0 ? Source.STATUS : Source.REVISION,
-                Optional.of(health.id()),
-                new DataExtent(health.revision(), health.revision(), 0, committed),
-                Optional.empty(),
-                seen.lineage());
+        var source = committed > 0 ? Source.STATUS : Source.REVISION;
+        var extent = new DataExtent(health.revision(), health.revision(), 0, committed);
+        return new Copy(source, Optional.of(health.id()), extent, Optional.empty(), seen.lineage());
     }
 
     public static Copy of(Snapshot snapshot, Lineage lineage) {
@@ -96,24 +86,19 @@ public record Copy(
 
     /// Data of which only the cluster id is known.
     public static Copy unread(ClusterId cluster, Lineage lineage) {
-        return new Copy(
-                Source.REVISION,
-                Optional.of(cluster),
-                new DataExtent(0, Long.MAX_VALUE, 0, 0),
-                Optional.empty(),
-                lineage);
+        var unknown = new DataExtent(0, Long.MAX_VALUE, 0, 0);
+        return new Copy(Source.REVISION, Optional.of(cluster), unknown, Optional.empty(), lineage);
     }
 
     /// Sorts by the number of copies that are ahead, which is an order even where some pairs cannot be compared. Items
     /// without a copy come last, and equal ones keep their order.
     public static <T> List<T> furthestFirst(List<T> items, Function<T, Optional<Copy>> copyOf) {
         var copies = items.stream().map(copyOf).toList();
+        var known = copies.stream().flatMap(Optional::stream).toList();
+        Function<Copy, Long> countAhead =
+                own -> known.stream().filter(other -> other.isAheadOf(own)).count();
         var ahead = copies.stream()
-                .map(copy -> copy.map(own -> copies.stream()
-                                .flatMap(Optional::stream)
-                                .filter(other -> other.isAheadOf(own))
-                                .count())
-                        .orElse(Long.MAX_VALUE))
+                .map(copy -> copy.map(countAhead).orElse(Long.MAX_VALUE))
                 .toList();
         return IntStream.range(0, items.size())
                 .boxed()

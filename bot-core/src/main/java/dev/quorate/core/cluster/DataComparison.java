@@ -40,12 +40,8 @@ public sealed interface DataComparison {
 
         /// Returns the members whose data differs from the majority's; none if no majority agrees.
         public List<Member> odd() {
-            return majority()
-                    .map(right -> groups.stream()
-                            .filter(group -> !group.equals(right))
-                            .flatMap(group -> group.members().stream())
-                            .toList())
-                    .orElse(List.of());
+            var others = majority().stream().flatMap(right -> groups.stream().filter(group -> !group.equals(right)));
+            return others.flatMap(group -> group.members().stream()).toList();
         }
 
         /// Returns the group that holds revisions which no other group has.
@@ -75,18 +71,17 @@ public sealed interface DataComparison {
                                 BotCommand.DIAGNOSE + " shows what each has, and how to keep the data of one.")
                         .withCaution("Do not remove or replace any member yet.");
             }
-            return furthest()
-                    .filter(most -> odd.contains(most.members().getFirst()))
-                    .map(most -> Remedy.byHand("First save what only " + most.where()
-                                    + " has, because those writes may have been acknowledged: run `etcdctl"
-                                    + " snapshot save` against its endpoint. Replace it only if you know that"
-                                    + " the majority is right.")
-                            .thenCommand(
-                                    "To go on from its data, stop etcd there first.",
-                                    BotCommand.recover(most.members().getFirst().address())))
-                    .orElse(Remedy.ofCommand(
-                            "Give it the data of the majority. Its own is set aside.",
-                            BotCommand.replace(odd.getFirst().address())));
+            var most = furthest().filter(group -> odd.contains(group.members().getFirst()));
+            if (most.isEmpty()) {
+                var replace = BotCommand.replace(odd.getFirst().address());
+                return Remedy.ofCommand("Give it the data of the majority. Its own is set aside.", replace);
+            }
+            var recover = BotCommand.recover(most.get().members().getFirst().address());
+            return Remedy.byHand("First save what only " + most.get().where()
+                            + " has, because those writes may have been acknowledged: run `etcdctl"
+                            + " snapshot save` against its endpoint. Replace it only if you know that"
+                            + " the majority is right.")
+                    .thenCommand("To go on from its data, stop etcd there first.", recover);
         }
 
         public String instead() {
@@ -144,24 +139,21 @@ public sealed interface DataComparison {
             return new Open("no healthy voter reports its revision");
         }
         var byRevision = MemberData.groupByRevision(all);
-        return byRevision.size() == 1
-                ? compareHashes(all, furthest.get().revision(), voters, health.isAll(Generation.V2))
-                : new Different(
-                        byRevision.stream()
-                                .flatMap(group -> splitByHash(group).stream())
-                                .toList(),
-                        voters);
+        if (byRevision.size() == 1) {
+            return compareHashes(all, furthest.get().revision(), voters, health.isAll(Generation.V2));
+        }
+        var groups = byRevision.stream().flatMap(group -> splitByHash(group).stream());
+        return new Different(groups.toList(), voters);
     }
 
     /// Divides members of one revision further, if each has reported a hash.
     private static List<Group> splitByHash(List<MemberData> members) {
         var hashed = collectHashes(members);
-        return hashed.size() == members.size()
-                ? groupByHash(members, hashed)
-                : List.of(new Group(
-                        members.stream().map(MemberData::member).toList(),
-                        MemberData.furthest(members).orElseThrow().revision(),
-                        Optional.empty()));
+        if (hashed.size() == members.size()) {
+            return groupByHash(members, hashed);
+        }
+        var revision = MemberData.furthest(members).orElseThrow().revision();
+        return List.of(new Group(members.stream().map(MemberData::member).toList(), revision, Optional.empty()));
     }
 
     private static DataComparison compareHashes(List<MemberData> all, long revision, int voters, boolean old) {
@@ -205,12 +197,9 @@ public sealed interface DataComparison {
             groups.computeIfAbsent(hashed.get(number), _ -> new ArrayList<>())
                     .add(all.get(number).member());
         }
-        return groups.entrySet().stream()
-                .map(group -> new Group(
-                        group.getValue(),
-                        group.getKey().revision(),
-                        Optional.of(group.getKey().hash())))
-                .toList();
+        var found = new ArrayList<Group>();
+        groups.forEach((hash, members) -> found.add(new Group(members, hash.revision(), Optional.of(hash.hash()))));
+        return found;
     }
 
     private static Optional<String> explainPendingHash(MemberData member) {
@@ -224,10 +213,12 @@ public sealed interface DataComparison {
     }
 
     private static Optional<String> explainMissingHash(MemberData member) {
-        return member.hash().isEmpty()
-                ? Optional.of("I did not request them")
-                : member.hash()
-                        .filter(DataHash.Unable.class::isInstance)
-                        .map(hash -> member.member().where() + ": " + ((DataHash.Unable) hash).why());
+        if (member.hash().isEmpty()) {
+            return Optional.of("I did not request them");
+        }
+        var where = member.member().where();
+        return member.hash().get() instanceof DataHash.Unable(var why)
+                ? Optional.of(where + ": " + why)
+                : Optional.empty();
     }
 }

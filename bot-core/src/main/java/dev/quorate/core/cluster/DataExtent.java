@@ -25,12 +25,10 @@ public record DataExtent(long revision, long atMost, long term, long index) {
     }
 
     private static DataExtent of(LogEnd end, Optional<DatabaseEnd> database) {
-        return database.map(stored -> new DataExtent(
-                        stored.revision(),
-                        maxRevision(stored.revision(), Math.max(0, end.index() - stored.index())),
-                        end.term(),
-                        end.index()))
-                .orElseGet(() -> new DataExtent(0, Long.MAX_VALUE, end.term(), end.index()));
+        long revision = database.map(DatabaseEnd::revision).orElse(0L);
+        long unapplied = database.map(stored -> Math.max(0, end.index() - stored.index()))
+                .orElse(0L);
+        return new DataExtent(revision, maxRevision(revision, unapplied), end.term(), end.index());
     }
 
     /// One entry makes one revision at most.

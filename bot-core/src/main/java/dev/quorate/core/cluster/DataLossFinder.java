@@ -20,7 +20,7 @@ final class DataLossFinder {
 
     private final Map<String, Snapshot> held = new HashMap<>();
     private final List<KeyCountTrend> ended = new ArrayList<>();
-    private final Set<Provenance.KeysLost> sinceBreak = new HashSet<>();
+    private final Set<Provenance.KeysLost> lossesSinceBreak = new HashSet<>();
     private Optional<KeyCountTrend> decline = Optional.empty();
     private Optional<Snapshot> lastCounted = Optional.empty();
 
@@ -34,7 +34,7 @@ final class DataLossFinder {
             if (one.provenance().held().isPresent()) {
                 one.provenance().keysLost().ifPresent(lost -> extendHold(one, lost));
                 endDecline();
-                one.provenance().keysLost().ifPresentOrElse(sinceBreak::add, sinceBreak::clear);
+                one.provenance().keysLost().ifPresentOrElse(lossesSinceBreak::add, lossesSinceBreak::clear);
             }
         }
     }
@@ -62,7 +62,7 @@ final class DataLossFinder {
                 holdSnapshot(before, why, Optional.empty());
             }
             endDecline();
-            sinceBreak.clear();
+            lossesSinceBreak.clear();
         });
     }
 
@@ -85,20 +85,17 @@ final class DataLossFinder {
                 .isPresent();
         lastCounted = Optional.of(one);
         // One from the middle of a loss is not the start of another.
-        if (sinceBreak.stream().anyMatch(lost -> one.revision() < lost.revision())) {
+        if (lossesSinceBreak.stream().anyMatch(lost -> one.revision() < lost.revision())) {
             return;
         }
-        var toHold = decline.filter(_ -> isInBulk || sinceBreak.size() < MOST_GRADUAL)
+        var toHold = decline.filter(_ -> isInBulk || lossesSinceBreak.size() < MOST_GRADUAL)
                 .map(known -> known.findSnapshotsToHold(count))
                 .orElse(List.of());
         var lost = new Provenance.KeysLost(one.revision(), one.at());
         for (var good : toHold) {
-            holdSnapshot(
-                    good,
-                    "the number of keys fell from "
-                            + good.keyCount().orElseThrow().keys() + " to " + count.keys(),
-                    Optional.of(lost));
-            sinceBreak.add(lost);
+            var had = good.keyCount().orElseThrow().keys();
+            holdSnapshot(good, "the number of keys fell from " + had + " to " + count.keys(), Optional.of(lost));
+            lossesSinceBreak.add(lost);
             endDecline();
         }
         decline.ifPresentOrElse(known -> known.addSnapshot(one), () -> decline = Optional.of(new KeyCountTrend(one)));
@@ -106,12 +103,10 @@ final class DataLossFinder {
 
     /// A new bot that could not see the off-site storage may have held only the end of a loss.
     private void extendHold(Snapshot one, Provenance.KeysLost lost) {
-        for (var good : decline.map(known -> known.findEarlierPeak(one, lost.revision()))
-                .orElse(List.of())) {
-            holdSnapshot(
-                    good,
-                    "most of its " + good.keyCount().orElseThrow().describe() + " were deleted",
-                    Optional.of(lost));
+        var peaks = decline.map(known -> known.findEarlierPeak(one, lost.revision()));
+        for (var good : peaks.orElse(List.of())) {
+            var had = good.keyCount().orElseThrow().describe();
+            holdSnapshot(good, "most of its " + had + " were deleted", Optional.of(lost));
         }
     }
 

@@ -53,11 +53,8 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                     Remedy.unlessDiagnosed(
                             "Ask `diagnose`, because that member's data may make the recovery needless."));
         }
-        var others = Copy.furthestFirst(
-                relevantHosts()
-                        .filter(host -> !host.equals(start.host()) && hasLog(host))
-                        .toList(),
-                host -> Copy.on(host, seen));
+        var withLog = relevantHosts().filter(host -> !host.equals(start.host()) && hasLog(host));
+        var others = Copy.furthestFirst(withLog.toList(), host -> Copy.on(host, seen));
         var own = Copy.on(start.host(), seen);
         for (var other : others) {
             var theirs = Copy.on(other, seen);
@@ -65,12 +62,9 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 return reportUnreadData(own.isEmpty() ? start.host() : other);
             }
             if (theirs.get().isAheadOf(own.get())) {
+                var both = theirs.get().words() + ", against " + own.get().words();
                 return adviseRecovery(
-                        other,
-                        start.host(),
-                        other + " holds more than " + start.host() + ": "
-                                + theirs.get().words() + ", against "
-                                + own.get().words() + ".");
+                        other, start.host(), other + " holds more than " + start.host() + ": " + both + ".");
             }
         }
         return own.flatMap(this::checkBehindOwnCopy);
@@ -100,24 +94,22 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
 
     /// Whether etcd has bootstrapped the member again in an emptied directory.
     boolean hasBootstrappedAgain(DataDirectory data) {
-        return (data.end().filter(end -> end.term() <= 1).isPresent() && !isNewlyRestored(data))
-                || (data.database().filter(stored -> stored.revision() <= 1).isPresent() && isWrittenElsewhere())
-                || (data.database().isEmpty()
-                        && data.wal()
-                                .flatMap(log -> seen.answeringAs(log.member()))
-                                .filter(view -> view.status().revision() == 1)
-                                .isPresent()
-                        && isWrittenElsewhere());
+        if (data.end().filter(end -> end.term() <= 1).isPresent() && !isNewlyRestored(data)) {
+            return true;
+        }
+        var answer = data.wal().flatMap(log -> seen.answeringAs(log.member()));
+        var isEmpty = data.database().isPresent()
+                ? data.database().get().revision() <= 1
+                : answer.filter(view -> view.status().revision() == 1).isPresent();
+        return isEmpty && isWrittenElsewhere();
     }
 
     /// A member that the list has as unstarted has acknowledged nothing.
     private boolean isNewlyRestored(DataDirectory data) {
+        var id = data.wal().map(HostView.WalIdentity::member);
         return data.database().filter(stored -> stored.revision() > 1).isPresent()
                 && seen.lastMemberList().stream()
-                        .anyMatch(member -> !member.started()
-                                && data.wal()
-                                        .filter(log -> log.member().equals(member.id()))
-                                        .isPresent());
+                        .anyMatch(member -> !member.started() && id.equals(Optional.of(member.id())));
     }
 
     private Optional<StartVerdict> checkOverruled(Voter own, Voter furthest, List<Voter> voting) {
@@ -138,37 +130,35 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                     .toList();
             if (own.copy().mayOverrule(further.copy())
                     || (isMajority(lacking.size()) && Copies.growing(seen).isEmpty())) {
-                return adviseRecovery(
-                        (all.getFirst().copy().isAheadOf(further.copy()) ? all.getFirst() : further).host(),
-                        own.host(),
-                        further.describe() + ", but "
-                                + (lacking.isEmpty() ? List.of(own) : lacking)
-                                        .stream().map(Voter::describe).collect(Collectors.joining(", and "))
-                                + ". A start could elect a leader that lacks the difference.");
+                var source = all.getFirst().copy().isAheadOf(further.copy()) ? all.getFirst() : further;
+                var behind = (lacking.isEmpty() ? List.of(own) : lacking)
+                        .stream().map(Voter::describe).collect(Collectors.joining(", and "));
+                var why = further.describe() + ", but " + behind
+                        + ". A start could elect a leader that lacks the difference.";
+                return adviseRecovery(source.host(), own.host(), why);
             }
         }
         return Optional.empty();
     }
 
     private Optional<StartVerdict> checkRestoredElsewhere(Voter own) {
-        return relevantHosts()
-                .filter(host -> Copy.on(host, seen)
-                        .filter(copy -> !own.copy().isEmpty() && own.copy().isOutdatedBy(copy))
-                        .isPresent())
-                .findFirst()
-                .flatMap(host -> adviseRecovery(
-                        host,
-                        own.host(),
-                        "The data on " + own.host() + " is from before a restore, and " + host
-                                + " has the restored data."));
+        for (var host : relevantHosts().toList()) {
+            var copy = Copy.on(host, seen);
+            if (copy.isPresent() && !own.copy().isEmpty() && own.copy().isOutdatedBy(copy.get())) {
+                var why = "The data on " + own.host() + " is from before a restore, and " + host
+                        + " has the restored data.";
+                return adviseRecovery(host, own.host(), why);
+            }
+        }
+        return Optional.empty();
     }
 
     /// A member that forgot gives its vote to anybody. That matters if it and the unobserved hosts may have been the
     /// majority that acknowledged a write.
     private Optional<StartVerdict> checkUnreadVoters(List<Voter> read) {
         var unread = relevantHosts()
-                .filter(host -> read.stream().noneMatch(voter -> voter.host().equals(host)))
-                .filter(host -> isHidden(host) || hasOurLog(host))
+                .filter(other -> read.stream().noneMatch(voter -> voter.host().equals(other)))
+                .filter(other -> isHidden(other) || hasOurLog(other))
                 .toList();
         var started = unread.stream().filter(this::isStarted).findFirst();
         if (started.isPresent()) {
@@ -177,28 +167,23 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                     Remedy.unlessDiagnosed(
                             "Ask again. If that stays so, ask " + BotCommand.diagnose(started.get()) + ".")));
         }
-        var witnesses = read.stream()
-                .filter(voter -> !voter.forgot()
-                        && read.stream()
-                                .anyMatch(other -> other.votes()
-                                        && !other.forgot()
-                                        && !voter.copy().isAheadOf(other.copy())))
+        var intact = read.stream().filter(voter -> !voter.forgot()).toList();
+        var witnesses = intact.stream()
+                .filter(voter -> intact.stream()
+                        .anyMatch(other -> other.votes() && !voter.copy().isAheadOf(other.copy())))
                 .count();
-        return read.stream()
-                .filter(voter -> voter.votes() && voter.forgot())
-                .filter(_ -> !unread.isEmpty() && isMajority(voterCount() - witnesses))
-                .findFirst()
-                .flatMap(forgetful -> refuseStart(
-                        forgetful.host() + " would vote with "
-                                + (forgetful.copy().extent().revision() <= 1 ? "empty" : "older") + " data, and "
-                                + unread.getFirst() + " may hold the newest.",
-                        Remedy.byHand("Run `"
-                                        + seen.unit(forgetful.host())
-                                                .map(HostView.UnitFacts::stopCommand)
-                                                .orElse("systemctl stop etcd")
-                                        + "` on " + forgetful.host() + ".")
-                                .thenCommand(
-                                        "Then start etcd on " + start.host() + ".", BotCommand.start(start.host()))));
+        var forgetful =
+                read.stream().filter(voter -> voter.votes() && voter.forgot()).findFirst();
+        if (forgetful.isEmpty() || unread.isEmpty() || !isMajority(voterCount() - witnesses)) {
+            return Optional.empty();
+        }
+        var host = forgetful.get().host();
+        var kind = forgetful.get().copy().extent().revision() <= 1 ? "empty" : "older";
+        var stop = seen.unit(host).map(HostView.UnitFacts::stopCommand).orElse("systemctl stop etcd");
+        return refuseStart(
+                host + " would vote with " + kind + " data, and " + unread.getFirst() + " may hold the newest.",
+                Remedy.byHand("Run `" + stop + "` on " + host + ".")
+                        .thenCommand("Then start etcd on " + start.host() + ".", BotCommand.start(start.host())));
     }
 
     /// Members that began empty may have written more since than this host ever had.
@@ -207,15 +192,14 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         var others = voting.stream()
                 .filter(voter -> !voter.equals(own) && hasOurLog(voter.host()))
                 .toList();
+        Predicate<Voter> hasOwnWrites = other ->
+                !other.copy().isEmpty() && (!other.forgot() || other.copy().isAheadOf(own.copy()));
         var isOlder = !others.isEmpty()
                 && !own.copy().isEmpty()
-                && (start.kind() == StartRequest.Kind.REJOIN
-                        || others.stream()
-                                .anyMatch(other -> !other.copy().isEmpty()
-                                        && (!other.forgot() || other.copy().isAheadOf(own.copy()))))
+                && (isRejoin() || others.stream().anyMatch(hasOwnWrites))
                 && others.stream().allMatch(other -> wasCreatedAfterLastWrite(other, own));
         // A recovery compares a member that starts after a majority with that majority, once it serves.
-        var startsLast = start.kind() != StartRequest.Kind.REJOIN && isMajority(others.size());
+        var startsLast = !isRejoin() && isMajority(others.size());
         return isOlder && !startsLast
                 ? refuseStart(
                         "The data of all started members was created after the last write on " + own.host()
@@ -227,7 +211,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     /// A member that joined after the other's last write would not be behind it. So this one began empty, and the
     /// other would overwrite the writes that it took since. A recovery keeps them, and says so.
     private Optional<StartVerdict> checkSecondHistory(Voter own, Voter furthest) {
-        if (start.kind() != StartRequest.Kind.REJOIN
+        if (!isRejoin()
                 || !wasCreatedAfterLastWrite(own, furthest)
                 || !own.copy().lacksCommittedOf(furthest.copy())) {
             return Optional.empty();
@@ -248,8 +232,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     /// Applies only to a rejoin, because the card of a recovery already shows the revision that the bot has seen.
     private Optional<StartVerdict> checkLastSeenRevision(List<Voter> voting) {
         return seen.before()
-                .filter(then -> start.kind() == StartRequest.Kind.REJOIN
-                        && then.cluster().equals(cluster))
+                .filter(then -> isRejoin() && then.cluster().equals(cluster))
                 .filter(then -> isMajority(voting.stream()
                         .filter(voter -> Copy.of(then, seen.lineage()).isAheadOf(voter.copy()))
                         .count()))
@@ -265,9 +248,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         var hidden = relevantHosts()
                 .filter(host -> seen.facts(host).isEmpty() && seen.mayListenAt(host))
                 .toList();
-        if (start.kind() != StartRequest.Kind.REJOIN
-                || hidden.isEmpty()
-                || !isMajority(voting.size() + hidden.size())) {
+        if (!isRejoin() || hidden.isEmpty() || !isMajority(voting.size() + hidden.size())) {
             return Optional.empty();
         }
         Predicate<Copy> isMissed =
@@ -295,10 +276,11 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
             return mayBootstrap(host) ? Optional.of(new Voter(host, emptyCopy(), true, true)) : Optional.empty();
         }
 
+        var data = seen.data(host);
         var forgot = (copy.get().isEmpty() && isWrittenElsewhere())
-                || seen.data(host)
-                        .filter(data -> hasBootstrappedAgain(data)
-                                || data.times().filter(DataTimes::isOfACopy).isPresent())
+                || data.filter(this::hasBootstrappedAgain).isPresent()
+                || data.flatMap(DataDirectory::times)
+                        .filter(DataTimes::isOfACopy)
                         .isPresent();
         var votes = host.equals(start.host()) || isAnswering(host) || isStarted(host);
         return Optional.of(new Voter(host, copy.get(), votes, forgot));
@@ -315,26 +297,19 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     private Copy emptyCopy() {
-        return new Copy(
-                Copy.Source.LOG,
-                Optional.of(cluster),
-                new DataExtent(1, 1, 0, 0),
-                Optional.of(new LogEnd(0, 0, 0, 0, false)),
-                seen.lineage());
+        var end = Optional.of(new LogEnd(0, 0, 0, 0, false));
+        return new Copy(Copy.Source.LOG, Optional.of(cluster), new DataExtent(1, 1, 0, 0), end, seen.lineage());
     }
 
     /// Returns the hosts whose data counts. A recovery leaves out those that have retired, as its card does.
     private Stream<Address> relevantHosts() {
         return seen.addresses().stream()
                 .filter(host -> host.equals(start.host())
-                        || (!start.givenUp().contains(host)
-                                && (start.kind() == StartRequest.Kind.REJOIN || !seen.isRetired(host))));
+                        || (!start.givenUp().contains(host) && (isRejoin() || !seen.isRetired(host))));
     }
 
     private boolean isWrittenElsewhere() {
-        return seen.before()
-                        .filter(then -> then.revision() > 1 && start.kind() == StartRequest.Kind.REJOIN)
-                        .isPresent()
+        return seen.before().filter(then -> then.revision() > 1 && isRejoin()).isPresent()
                 || relevantHosts()
                         .flatMap(host -> Copy.on(host, seen).stream())
                         .anyMatch(copy -> isOfThisCluster(copy) && copy.extent().revision() > 1);
@@ -359,7 +334,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     private boolean hasOurLog(Address host) {
-        return hasLog(host) && seen.host(host).flatMap(Lineage::logOn).equals(Optional.of(cluster));
+        return hasLog(host) && seen.clusterIdOn(host).equals(Optional.of(cluster));
     }
 
     private boolean isAnswering(Address host) {
@@ -376,6 +351,10 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
 
     private boolean isMajority(long votes) {
         return 2 * votes > voterCount();
+    }
+
+    private boolean isRejoin() {
+        return start.kind() == StartRequest.Kind.REJOIN;
     }
 
     /// A plan that was made without a member list has counted the endpoints, and some of those may be former members.

@@ -14,6 +14,11 @@ public sealed interface EndpointView {
         public boolean isServing() {
             return reading instanceof Current;
         }
+
+        /// Returns the member list that it has read through a quorum; empty if it has not.
+        List<Member> currentMembers() {
+            return reading instanceof Current current ? current.members() : List.of();
+        }
     }
 
     /// It did not answer: refused, timed out, wrong certificate, no permission. `why` is one clause for people.

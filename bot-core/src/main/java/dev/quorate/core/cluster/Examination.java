@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What an observation collects only to find causes. A host or an endpoint has no entry if none of it was read there.
+/// The diagnostic data of an observation, collected only to find causes. A host or an endpoint has no entry if none
+/// of it was read there.
 ///
 /// - `lostLately`: how long the bot itself has waited for a CPU in the last minute
 /// - `manager`: the distribution that the configuration shows, where a decision about the databases needs it

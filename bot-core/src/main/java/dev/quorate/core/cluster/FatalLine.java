@@ -36,13 +36,11 @@ public final class FatalLine {
                 .toList();
         var last = Stream.concat(own.stream().filter(FatalLine::isEnding), findLineBeforeExit(own).stream())
                 .max(Comparator.comparing(LogLine::at));
-        return last.map(end -> findBestMatch(
-                        ENDINGS,
-                        own.stream()
-                                .filter(line -> line.at().isAfter(end.at().minus(ONE_END)))
-                                .toList(),
-                        LogLine::text)
-                .orElse(end));
+        return last.map(end -> {
+            var lastLines =
+                    own.stream().filter(line -> line.at().isAfter(end.at().minus(ONE_END)));
+            return findBestMatch(ENDINGS, lastLines.toList(), LogLine::text).orElse(end);
+        });
     }
 
     /// Returns that line, or else the most telling error.

@@ -1,8 +1,6 @@
 package dev.quorate.core.cluster;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -123,12 +121,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
     }
 
     public static String sha256(String text) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static void addCluster(ClusterHealth.Clear clear, TreeMap<String, String> facts) {
@@ -155,9 +148,8 @@ public record Fingerprint(SortedMap<String, String> facts) {
                 facts.put("data/" + at, describeData(seen));
                 switch (seen.owner()) {
                     case HostView.Unit(var unit) -> {
-                        facts.put(
-                                "unit/" + at,
-                                unit.name() + " " + hashSettings(unit).substring(0, 16));
+                        var settings = hashSettings(unit).substring(0, 16);
+                        facts.put("unit/" + at, unit.name() + " " + settings);
                         // A container counts as starting during its first seconds, although its member may be serving.
                         var serves = unit.container().isPresent() && state.isServingAt(host.address());
                         facts.put("run/" + at, describeRunState(unit, serves));

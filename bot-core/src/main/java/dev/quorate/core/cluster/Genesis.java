@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The ids that etcd assigns to a cluster and its founding members, at the first start or on `snapshot restore`. They
-/// can be computed in advance. `memberIds` is keyed by founder name.
+/// The bootstrap ids: those that etcd assigns to a cluster and its initial members, at the first start or on
+/// `snapshot restore`. They can be computed in advance. `memberIds` is keyed by founder name.
 ///
 /// A member's id derives from its peer URLs and the cluster token, not from its name. The cluster's id derives from
 /// the member ids. The id of a member added later depends on the time, so it is unpredictable (etcd's
@@ -37,13 +37,11 @@ public record Genesis(ClusterId clusterId, SortedMap<String, MemberId> memberIds
         var ids = new TreeMap<String, MemberId>();
         founders.forEach(founder -> ids.put(founder.name(), computeMemberId(founder, token)));
         var distinct = new HashSet<>(ids.values());
-        return founders.isEmpty()
-                        || distinct.size() < founders.size()
-                        || distinct.contains(MemberId.NOBODY)
-                        || founders.stream()
-                                .anyMatch(founder -> founder.peerUrls().isEmpty())
-                ? Optional.empty()
-                : Optional.of(new Genesis(computeClusterId(distinct), ids));
+        var isRefused = founders.isEmpty()
+                || distinct.size() < founders.size()
+                || distinct.contains(MemberId.NOBODY)
+                || founders.stream().map(Founder::peerUrls).anyMatch(List::isEmpty);
+        return isRefused ? Optional.empty() : Optional.of(new Genesis(computeClusterId(distinct), ids));
     }
 
     private static MemberId computeMemberId(Founder founder, String token) {

@@ -96,17 +96,14 @@ public final class Guard {
 
     /// Some member has just read from a quorum. So at least one of the voters that seem to be down still votes.
     private static Optional<Objection> checkVisibleQuorum(ClusterHealth.Clear now) {
-        var silent = now.voters().stream()
-                .filter(voter -> !now.healthy(voter))
-                .map(Member::where)
-                .toList();
-        return Arithmetic.of(now).quorum().holds()
-                ? Optional.empty()
-                : Optional.of(new Objection(
-                        Reason.NO_QUORUM,
-                        "The cluster serves, but I cannot count its quorum: " + String.join(" and ", silent)
-                                + Amounts.plural(silent.size(), " does", " do") + " not answer me.",
-                        Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.")));
+        if (Arithmetic.of(now).quorum().holds()) {
+            return Optional.empty();
+        }
+        var silent = now.downVoters().stream().map(Member::where).toList();
+        var why = "The cluster serves, but I cannot count its quorum: " + String.join(" and ", silent)
+                + Amounts.plural(silent.size(), " does", " do") + " not answer me.";
+        var remedy = Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.");
+        return Optional.of(new Objection(Reason.NO_QUORUM, why, remedy));
     }
 
     private static Optional<Objection> checkQuorum(Change.Guarded change, ClusterHealth.Clear now) {
@@ -135,15 +132,13 @@ public final class Guard {
     }
 
     private static Objection objectToMissingVotes(Reason reason, String why, ClusterHealth.Clear now) {
-        return now.voters().stream()
-                .filter(voter -> !now.healthy(voter))
-                .findFirst()
-                .map(down -> new Objection(
-                        reason,
-                        why,
-                        "Bring " + down.where() + " back first, then ask again. To see why it is down, ask "
-                                + BotCommand.diagnose(down.address()) + "."))
-                .orElseGet(() -> new Objection(reason, why));
+        if (now.downVoters().isEmpty()) {
+            return new Objection(reason, why);
+        }
+        var down = now.downVoters().getFirst();
+        var instead = "Bring " + down.where() + " back first, then ask again. To see why it is down, ask "
+                + BotCommand.diagnose(down.address()) + ".";
+        return new Objection(reason, why, instead);
     }
 
     private static boolean spendsHealthyVote(MemberId id, Arithmetic arithmetic) {
@@ -183,15 +178,13 @@ public final class Guard {
                 .filter(alarm -> blocksChange(alarm.kind(), change))
                 .filter(alarm -> alarm.kind() != Alarm.Kind.CORRUPT || !removesDivergentMember(change, now))
                 .findFirst()
-                .map(alarm -> new Objection(
-                        Reason.ALARM,
-                        "The alarm " + alarm.kind() + " is raised on "
-                                + (alarm.member().isNobody()
-                                        ? "the whole cluster"
-                                        : "member " + alarm.member().hex()) + ".",
-                        alarm.kind() == Alarm.Kind.NOSPACE
-                                ? Remedy.ofCommand(BotCommand.FREE_SPACE).thenAskAgain()
-                                : adviseOnCorruption(now)));
+                .map(alarm -> {
+                    var where = alarm.member().isNobody() ? "the whole cluster" : "member " + alarm.member();
+                    var why = "The alarm " + alarm.kind() + " is raised on " + where + ".";
+                    var freeSpace = Remedy.ofCommand(BotCommand.FREE_SPACE).thenAskAgain();
+                    var isFull = alarm.kind() == Alarm.Kind.NOSPACE;
+                    return new Objection(Reason.ALARM, why, isFull ? freeSpace : adviseOnCorruption(now));
+                });
     }
 
     /// If a majority is proven to hold the same data, a member outside it may be stopped or removed.
@@ -257,38 +250,35 @@ public final class Guard {
         return now.learners().stream()
                 .filter(member -> !member.hasPeerUrl(ours))
                 .findFirst()
-                .map(member -> new Objection(
-                        Reason.UNFINISHED,
+                .map(member -> objectToUnfinished(
+                        member,
                         "There is a learner that this plan did not add, at " + member.where()
-                                + ". I change one member at a time.",
-                        adviseRemoval(member)));
+                                + ". I change one member at a time."));
     }
 
     private static Optional<Objection> checkUnstartedVoter(ClusterHealth.Clear now) {
         return now.voters().stream()
                 .filter(member -> !member.started())
                 .findFirst()
-                .map(member -> new Objection(
-                        Reason.UNFINISHED,
+                .map(member -> objectToUnfinished(
+                        member,
                         "Voter " + member.id() + " at " + member.where()
-                                + " was added but has never started. It still counts toward the quorum.",
-                        adviseRemoval(member)));
+                                + " was added but has never started. It still counts toward the quorum."));
     }
 
-    private static Remedy adviseRemoval(Member member) {
-        return Remedy.ofCommand("If nobody is adding it right now, remove it.", BotCommand.remove(member.id()))
-                .thenAskAgain();
+    private static Objection objectToUnfinished(Member member, String why) {
+        var remedy = Remedy.ofCommand("If nobody is adding it right now, remove it.", BotCommand.remove(member.id()));
+        return new Objection(Reason.UNFINISHED, why, remedy.thenAskAgain());
     }
 
     private static Optional<Objection> checkSecondAdd(Change.Guarded change, ClusterHealth.Clear now) {
         return now.learners().stream()
                 .filter(_ -> isAdd(change))
                 .findFirst()
-                .map(member -> new Objection(
-                        Reason.UNFINISHED,
+                .map(member -> objectToUnfinished(
+                        member,
                         "The learner " + member.id() + " at " + member.where()
-                                + " is not a voter yet. I add one member at a time.",
-                        adviseRemoval(member)));
+                                + " is not a voter yet. I add one member at a time."));
     }
 
     private static Optional<Objection> checkPromotion(Change.Guarded change, ClusterHealth.Clear now) {
@@ -310,18 +300,14 @@ public final class Guard {
         var isRestart = change instanceof Change.Stop || change instanceof Change.MoveLeader;
         var joins = isAdd(change) || change instanceof Change.Promote;
         var repairs = now.isAll(Generation.V3) && (joins || removesDivergentMember(change, now));
-        return mixed && !isRestart && !repairs && !takesNoVote(change, now)
-                ? Optional.of(new Objection(
-                        Reason.UPGRADE,
-                        "The members run different minor versions, "
-                                + versions.stream()
-                                        .distinct()
-                                        .map(Version::toString)
-                                        .collect(Collectors.joining(" and "))
-                                + ": an upgrade is under way.",
-                        Remedy.beforeAskingAgain(
-                                "Finish the upgrade or roll it back. `health` shows each member's version.")))
-                : Optional.empty();
+        if (!mixed || isRestart || repairs || takesNoVote(change, now)) {
+            return Optional.empty();
+        }
+        var running = versions.stream().distinct().map(Version::toString).collect(Collectors.joining(" and "));
+        return Optional.of(new Objection(
+                Reason.UPGRADE,
+                "The members run different minor versions, " + running + ": an upgrade is under way.",
+                Remedy.beforeAskingAgain("Finish the upgrade or roll it back. `health` shows each member's version.")));
     }
 
     private static boolean takesNoVote(Change.Guarded change, ClusterHealth.Clear now) {

@@ -88,11 +88,9 @@ public record HostCertificates(
 
     /// Returns the paths of all keys, and then those of all certificates.
     public List<String> listFiles() {
-        return Stream.concat(
-                        pairs.stream().map(pair -> pair.files().key()),
-                        pairs.stream().map(pair -> pair.files().certificate()))
-                .distinct()
-                .toList();
+        var keys = pairs.stream().map(pair -> pair.files().key());
+        var certificates = pairs.stream().map(pair -> pair.files().certificate());
+        return Stream.concat(keys, certificates).distinct().toList();
     }
 
     /// Returns the ports that show another certificate than the one in their file.
@@ -104,11 +102,8 @@ public record HostCertificates(
 
     public boolean showsItsFile(Use use) {
         var shown = connections.shown().get(use);
-        return shown != null
-                && findPair(use)
-                        .flatMap(pair -> pair.current().chain())
-                        .filter(chain -> chain.leaf().equals(shown.leaf()))
-                        .isPresent();
+        var inFile = findPair(use).flatMap(pair -> pair.current().chain());
+        return shown != null && inFile.isPresent() && inFile.get().leaf().equals(shown.leaf());
     }
 
     /// Returns the earliest end among the current or the next certificates.
@@ -121,23 +116,20 @@ public record HostCertificates(
 
     /// Whether a certificate that a port shows, or that is in its file, has expired.
     public boolean hasExpiredPort(Instant now) {
-        return Stream.concat(
-                        connections.shown().values().stream(),
-                        pairs.stream()
-                                .filter(pair -> pair.use() != Use.CLIENT)
-                                .flatMap(pair -> pair.current().chain().stream()))
+        var inFiles = pairs.stream()
+                .filter(pair -> pair.use() != Use.CLIENT)
+                .flatMap(pair -> pair.current().chain().stream());
+        return Stream.concat(connections.shown().values().stream(), inFiles)
                 .flatMap(chain -> chain.all().stream())
                 .anyMatch(link -> link.getNotAfter().toInstant().isBefore(now));
     }
 
     /// Returns a hash of the current or the next certificates, and of whether their keys fit.
     public String fingerprint(Function<KeyPair, CertificateFile> which) {
-        return Fingerprint.sha256(pairs.stream()
-                .map(which)
-                .map(certificateFile -> certificateFile
-                                .chain()
-                                .map(CertificateChain::joinSignatures)
-                                .orElse("") + " " + certificateFile.keyFault().isEmpty())
-                .collect(Collectors.joining("\n")));
+        var lines = pairs.stream().map(which).map(file -> {
+            var signatures = file.chain().map(CertificateChain::joinSignatures).orElse("");
+            return signatures + " " + file.keyFault().isEmpty();
+        });
+        return Fingerprint.sha256(lines.collect(Collectors.joining("\n")));
     }
 }

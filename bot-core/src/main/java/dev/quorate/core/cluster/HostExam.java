@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// What is read on a host only to find a cause. What could not be read is empty, never zero.
+/// The diagnostic data of one host, read only to find a cause. What could not be read is empty, never zero.
 ///
 /// - `log`: the last lines without stack traces, the oldest first
 /// - `certificates`: the files that etcd's settings name, if they hold a certificate

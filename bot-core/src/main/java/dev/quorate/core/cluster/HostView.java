@@ -137,11 +137,12 @@ public sealed interface HostView {
         /// since 3.6. Prefers the newer tool if etcd's version is unknown.
         public Optional<String> restorer() {
             return tools.stream()
-                    .filter(tool -> etcdVersion
-                            .filter(version ->
-                                    tool.endsWith("etcdutl") ? !version.hasEtcdutl() : version.isAtLeast(3, 6, 0))
-                            .isEmpty())
+                    .filter(tool -> etcdVersion.isEmpty() || canRestore(tool, etcdVersion.get()))
                     .findFirst();
+        }
+
+        private static boolean canRestore(String tool, Version version) {
+            return tool.endsWith("etcdutl") ? version.hasEtcdutl() : !version.isAtLeast(3, 6, 0);
         }
 
         /// Returns the other users who own the data directory or files of the member that this user may not write to.

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Most keys of a cluster that serves were deleted, and have not come back. etcd's history shows that until it is
@@ -22,10 +21,9 @@ public record KeyLoss(
             return Optional.empty();
         }
         var copies = new Copies(seen, health);
+        var recorded = findRecordedDeletion(seen, health).map(Past.Deletion::fall);
         return history(seen)
-                .flatMap(history -> Stream.concat(
-                                history.fall().stream(),
-                                findRecordedDeletion(seen, health).map(Past.Deletion::fall).stream())
+                .flatMap(history -> Stream.concat(history.fall().stream(), recorded.stream())
                         .filter(fall -> fall.before().isHalvedAt(history.now()))
                         .max(Comparator.comparing(KeyFall::isInBulk))
                         .map(fall -> new KeyLoss(seen, health, history, fall, fall.isInBulk()))
@@ -70,22 +68,17 @@ public record KeyLoss(
                 .flatMap(one -> one.keyCount().stream())
                 .filter(count -> count.revision() <= now.revision())
                 .toList();
-        return IntStream.range(0, counts.size())
-                .filter(at -> counts.get(at).isLostAt(now))
-                .boxed()
-                .findFirst()
-                .map(at -> {
-                    var fall = new KeyFall(counts.get(at), at == 0 ? now : counts.get(at - 1));
-                    var hadLasted =
-                            at + 1 == counts.size() || counts.get(at + 1).isHalvedAt(now);
-                    return new KeyLoss(
-                            seen,
-                            health,
-                            history,
-                            fall,
-                            hadLasted && fall.before().permanent().isPresent());
-                })
-                .filter(loss -> loss.before().isLostAt(loss.fall.after()));
+        for (var at = 0; at < counts.size(); at++) {
+            var before = counts.get(at);
+            if (before.isLostAt(now)) {
+                var after = at == 0 ? now : counts.get(at - 1);
+                var hadLasted = at + 1 == counts.size() || counts.get(at + 1).isHalvedAt(now);
+                var isAbrupt = hadLasted && before.permanent().isPresent();
+                var loss = new KeyLoss(seen, health, history, new KeyFall(before, after), isAbrupt);
+                return before.isLostAt(after) ? Optional.of(loss) : Optional.empty();
+            }
+        }
+        return Optional.empty();
     }
 
     /// The sound snapshots that may be of this cluster, the newest first.
@@ -155,13 +148,11 @@ public record KeyLoss(
                         .filter(_ -> health.healthyVoters().stream().anyMatch(voter -> voter.isAt(host.address()))))
                 .map(DataTimes::written)
                 .max(Instant::compareTo);
-        return Stream.of(
-                        listOwnSnapshots(seen, health).filter(this::isBefore).map(Snapshot::at),
-                        findRecordedDeletion(seen, health).stream()
-                                .filter(then -> then.fall().after().revision()
-                                        >= fall.after().revision())
-                                .map(Past.Deletion::at),
-                        written.stream())
+        var saved = listOwnSnapshots(seen, health).filter(this::isBefore).map(Snapshot::at);
+        var noted = findRecordedDeletion(seen, health)
+                .filter(then -> then.fall().after().revision() >= fall.after().revision())
+                .map(Past.Deletion::at);
+        return Stream.of(saved, noted.stream(), written.stream())
                 .flatMap(times -> times)
                 .anyMatch(seen.at().minus(age)::isAfter);
     }

@@ -37,12 +37,11 @@ record KnownMemberList(List<Member> members, Optional<Copy> source) {
     /// A disk of another cluster has another list. If its past ids are unknown, the cluster that answers counts.
     private static boolean isOfThisCluster(Address host, ClusterState seen) {
         var id = Copy.on(host, seen).flatMap(Copy::cluster);
-        return seen.lineage().current().isPresent()
-                ? id.filter(seen.lineage()::knows).isPresent()
-                : seen.answered().isEmpty()
-                        || seen.answered().stream()
-                                .anyMatch(view ->
-                                        id.equals(Optional.of(view.status().clusterId())));
+        if (seen.lineage().current().isPresent()) {
+            return id.filter(seen.lineage()::knows).isPresent();
+        }
+        var answering = seen.answered().stream().map(view -> view.status().clusterId());
+        return seen.answered().isEmpty() || answering.map(Optional::of).anyMatch(id::equals);
     }
 
     /// Whether the list proves that this member was removed. A list that is behind the member's data, or that of a
@@ -70,10 +69,7 @@ record KnownMemberList(List<Member> members, Optional<Copy> source) {
     /// A list without its own member is that of a snapshot if no election has followed. Otherwise the member was
     /// removed.
     private static List<Member> readStoredList(Address host, ClusterState seen) {
-        var entries = seen.data(host)
-                .flatMap(HostView.DataDirectory::database)
-                .map(DatabaseEnd::members)
-                .orElse(List.of());
+        var entries = seen.database(host).map(DatabaseEnd::members).orElse(List.of());
         var hasRun = seen.data(host)
                 .flatMap(HostView.DataDirectory::end)
                 .filter(end -> end.term() > 1)
@@ -87,11 +83,9 @@ record KnownMemberList(List<Member> members, Optional<Copy> source) {
     /// else one with its peer URL. An entry that fits no host counts only while a host is unobserved that it may
     /// belong to.
     private static List<Member> assignToHosts(List<StoredMembers.One> entries, ClusterState seen) {
-        var hosts = Stream.concat(
-                        seen.addresses().stream(),
-                        seen.endpoints().stream().map(view -> view.endpoint().address()))
-                .distinct()
-                .toList();
+        var configured = seen.endpoints().stream().map(view -> view.endpoint().address());
+        var hosts =
+                Stream.concat(seen.addresses().stream(), configured).distinct().toList();
         var left = new ArrayList<>(entries);
         var placed = new LinkedHashMap<Address, Member>();
         List<BiPredicate<Address, StoredMembers.One>> rules = List.of(
@@ -118,24 +112,18 @@ record KnownMemberList(List<Member> members, Optional<Copy> source) {
     }
 
     private static boolean advertisesPeerUrl(Address host, StoredMembers.One entry, ClusterState seen) {
-        return Url.parse(entry.peerUrl())
-                .filter(url -> url.host().equalsIgnoreCase(host.value())
-                        || seen.unit(host)
-                                .filter(unit -> UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS")
-                                        .contains(url))
-                                .isPresent())
-                .isPresent();
+        var url = Url.parse(entry.peerUrl());
+        var advertised = seen.unit(host).stream()
+                .flatMap(unit -> UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS").stream());
+        return url.isPresent()
+                && (url.get().host().equalsIgnoreCase(host.value()) || advertised.anyMatch(url.get()::equals));
     }
 
     /// The entry has no name, so its id stands for that. The client URL says on which host the member was found.
     private static Member toMember(StoredMembers.One entry, Address host, ClusterState seen) {
         var like = seen.endpoints().getFirst().endpoint();
         var client = new Url(like.scheme(), host.value(), like.port());
-        return new Member(
-                entry.id(),
-                entry.id().hex(),
-                List.of(Url.parse(entry.peerUrl()).orElse(client)),
-                List.of(client),
-                entry.learner());
+        var peer = Url.parse(entry.peerUrl()).orElse(client);
+        return new Member(entry.id(), entry.id().hex(), List.of(peer), List.of(client), entry.learner());
     }
 }

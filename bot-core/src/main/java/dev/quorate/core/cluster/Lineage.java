@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the bot knows of a cluster's past. A restore gives a cluster another id, and an earlier id can come back: from
-/// an old disk, or when hosts with empty disks bootstrap from their static list.
+/// The history of a cluster's ids. A restore gives a cluster another id, and an earlier id can come back: from an old
+/// disk, or when hosts with empty disks bootstrap from their static list.
 ///
 /// - `had`: the ids under which it has served, oldest first. An id that it returned to on purpose is listed again
 /// - `own`: the ids that need no further proof: the pinned one, or else that of the latest plan, and all that the
@@ -95,13 +96,8 @@ public record Lineage(
 
     /// Adds what an observation has seen. Without an audit record, that is all there is to know.
     public Lineage with(Sighting sighting) {
-        return new Lineage(
-                had.isEmpty() ? List.of(sighting.cluster()) : had,
-                own,
-                Math.max(reached, sighting.revision()),
-                heldDown,
-                setAside,
-                snapshots);
+        var ids = had.isEmpty() ? List.of(sighting.cluster()) : had;
+        return new Lineage(ids, own, Math.max(reached, sighting.revision()), heldDown, setAside, snapshots);
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise
@@ -118,9 +114,8 @@ public record Lineage(
 
     /// The ids that it is known by, the current one first: `7de2 or 6c85`.
     public String words() {
-        return Stream.concat(
-                        had.reversed().stream(),
-                        own.stream().sorted((a, b) -> a.hex().compareTo(b.hex())))
+        var byHex = Comparator.comparing(ClusterId::hex);
+        return Stream.concat(had.reversed().stream(), own.stream().sorted(byHex))
                 .filter(own::contains)
                 .distinct()
                 .map(ClusterId::hex)
@@ -145,11 +140,10 @@ public record Lineage(
     }
 
     private static Optional<Genesis> genesisOf(HostView host) {
-        return host.unit()
-                .flatMap(unit -> unit.setting("ETCD_INITIAL_CLUSTER")
-                        .flatMap(list -> Genesis.of(
-                                unit.setting("ETCD_INITIAL_CLUSTER_TOKEN").orElse(DEFAULT_TOKEN),
-                                parseFounders(list))));
+        return host.unit().flatMap(unit -> {
+            var token = unit.setting("ETCD_INITIAL_CLUSTER_TOKEN").orElse(DEFAULT_TOKEN);
+            return unit.setting("ETCD_INITIAL_CLUSTER").flatMap(list -> Genesis.of(token, parseFounders(list)));
+        });
     }
 
     /// A member with several peer URLs is listed once for each.

@@ -31,15 +31,11 @@ public record MemberData(
 
     private static MemberData of(Member member, EndpointView.Answered view, Optional<DataHash> hash) {
         var status = view.status();
+        var first = status.revision();
+        var later = ((EndpointView.Current) view.reading()).revision();
+        var bytes = status.dbInUseBytes();
         return new MemberData(
-                member,
-                view.endpoint(),
-                status.revision(),
-                status.raftIndex(),
-                status.appliedIndex(),
-                ((EndpointView.Current) view.reading()).revision(),
-                status.dbInUseBytes(),
-                hash);
+                member, view.endpoint(), first, status.raftIndex(), status.appliedIndex(), later, bytes, hash);
     }
 
     /// Returns the member with the highest revision, which includes every write that any member had acknowledged.

@@ -137,13 +137,9 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
         // A restore may let revisions jump, so their number alone proves no entries.
         var revisions = Math.min(bytes / 64, Math.max(keys, Math.round((keys + history) * share)));
         var usual = AT_LEAST.toMillis() + 1000 * bytes / BYTES_A_SECOND + 1000 * revisions / REVISIONS_A_SECOND;
-        var earlier = vitals().latest()
-                .flatMap(MemberDatabase::meanDefragMillis)
-                .or(() -> seen.exam()
-                        .latestSamples()
-                        .flatMap(other -> meanDefragMillis(other).stream())
-                        .max(Long::compare))
-                .orElse(0L);
+        var own = vitals().latest().flatMap(MemberDatabase::meanDefragMillis);
+        var others = seen.exam().latestSamples().flatMap(other -> meanDefragMillis(other).stream());
+        var earlier = own.or(() -> others.max(Long::compare)).orElse(0L);
         return Duration.ofMillis(Math.clamp(earlier, usual, SLOWEST * usual));
     }
 

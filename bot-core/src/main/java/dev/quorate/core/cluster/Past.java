@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the watch remembers of a cluster: each member's figures, and what changed. Both have the oldest first.
+/// A cluster's recent history, as the watch keeps it: each member's figures, and events. Both have the oldest first.
 public record Past(Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion) {
 
     public static final Past NONE = new Past(Map.of(), List.of());
@@ -25,7 +25,7 @@ public record Past(Map<Address, Course> members, List<Event> events, Optional<De
     /// `text` is a whole sentence.
     public record Event(Instant at, String text) {}
 
-    /// One member. `recent` covers about an hour. `sizes` has fewer points, and covers up to three days.
+    /// One member's time series. `recent` covers about an hour; `sizes`, with fewer points, up to three days.
     public record Course(List<Point> recent, List<Point> sizes) {
         public Course {
             recent = List.copyOf(recent);

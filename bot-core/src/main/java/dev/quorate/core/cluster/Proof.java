@@ -3,7 +3,7 @@ package dev.quorate.core.cluster;
 import java.time.Instant;
 import java.util.OptionalLong;
 
-/// What the last restore test of a snapshot showed, and when.
+/// The result and the time of the last restore test of a snapshot.
 ///
 /// - `detail`: a clause for people: what was compared, why it was only read, or what is wrong
 /// - `keys`: how many keys the restored etcd served, or the file holds

@@ -32,16 +32,7 @@ public record Provenance(
             Optional<Proof> proof,
             Optional<String> copy,
             Optional<String> held) {
-        this(
-                maker,
-                cluster,
-                hash,
-                proof,
-                copy,
-                held,
-                new Origin(Optional.empty(), Purpose.UNKNOWN, Optional.empty()),
-                Optional.empty(),
-                Optional.empty());
+        this(maker, cluster, hash, proof, copy, held, Origin.UNKNOWN, Optional.empty(), Optional.empty());
     }
 
     public enum Maker {
@@ -64,7 +55,9 @@ public record Provenance(
     }
 
     /// When and why it was taken, and what the other members said then.
-    public record Origin(Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement) {}
+    public record Origin(Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement) {
+        private static final Origin UNKNOWN = new Origin(Optional.empty(), Purpose.UNKNOWN, Optional.empty());
+    }
 
     /// The snapshots that one bot saves are a series. Numbers grow from one snapshot to the next, whatever the clock
     /// does, and also from one bot to the next.
@@ -118,7 +111,7 @@ public record Provenance(
         return new Provenance(Maker.SCHEDULE, cluster, ofMember, proof, copy, held, origin, keys, keysLost);
     }
 
-    /// Drops what another bot has proven.
+    /// Drops the result of another bot's restore test.
     public Provenance asFetched() {
         return new Provenance(Maker.FETCH, cluster, hash, Optional.empty(), copy, held, origin, keys, keysLost);
     }

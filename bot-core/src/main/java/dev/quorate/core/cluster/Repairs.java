@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// The file names that a repair uses. These files are meant for one start, so any that are found later are leftovers,
-/// ours or somebody else's.
+/// The names of the temporary drop-ins and settings files of a repair. They are meant for one start, so any that are
+/// found later are leftovers, ours or somebody else's.
 public final class Repairs {
     /// The prefix of our drop-ins and settings files. `zz` sorts after every other drop-in.
     public static final String PREFIX = "zz-quorate-";

@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Every snapshot of one cluster in every place, and the only place where snapshots are chosen. Pure.
+/// Every snapshot of one cluster, on the bot's disk or off-site. All choices among snapshots are made here. Pure.
 ///
-/// It is stored nowhere. It is made from what the places hold, so a note cannot claim a file or a copy that is gone.
+/// It is stored nowhere. It is made from the listings of both, so a note cannot claim a file or a copy that is gone.
 public final class SnapshotCatalog {
     /// After this time on the lesser data, going back is only advised if nine tenths are still missing.
     private static final Duration RECENT = Duration.ofDays(7);
@@ -220,13 +220,12 @@ public final class SnapshotCatalog {
 
     /// Whether it is of an emptied cluster, and so no better than a copy that may be from before the loss.
     boolean isEmptiedSince(Snapshot one, Copy kept) {
+        Predicate<Snapshot> isLostAfterKept = good -> good.provenance()
+                .keysLost()
+                .map(lost -> lost.revision() > kept.extent().revision())
+                .orElse(true);
         return isEmpty(one)
-                || findHeldBeforeLoss(one, true)
-                        .filter(good -> good.provenance()
-                                .keysLost()
-                                .filter(lost -> lost.revision() <= kept.extent().revision())
-                                .isEmpty())
-                        .isPresent();
+                || findHeldBeforeLoss(one, true).filter(isLostAfterKept).isPresent();
     }
 
     /// Returns the snapshot from before a loss, if this one still lacks what was lost.
@@ -266,12 +265,11 @@ public final class SnapshotCatalog {
 
     /// Whoever asks for a snapshot after a deletion says that it was meant.
     private boolean isLossAccepted(Snapshot good) {
-        return good.provenance()
-                .keysLost()
-                .filter(lost -> newerThan(good).stream()
-                        .anyMatch(later -> later.provenance().purpose() == Provenance.Purpose.REQUESTED
-                                && later.revision() >= lost.revision()))
-                .isPresent();
+        var lost = good.provenance().keysLost();
+        var requested =
+                newerThan(good).stream().filter(later -> later.provenance().purpose() == Provenance.Purpose.REQUESTED);
+        return lost.isPresent()
+                && requested.anyMatch(later -> later.revision() >= lost.get().revision());
     }
 
     /// Data that people have given up by a restore does not count as lost.
@@ -287,12 +285,8 @@ public final class SnapshotCatalog {
     /// Whether it is of another cluster that answered at the endpoints for a while. An unknown id before all known
     /// ones may be from before this bot's time.
     private boolean isOfPassingCluster(Snapshot one) {
-        return isOfAnotherCluster(one)
-                && olderThan(one)
-                        .anyMatch(older -> older.provenance()
-                                .cluster()
-                                .filter(lineage::knows)
-                                .isPresent());
+        var olderIds = olderThan(one).flatMap(older -> older.provenance().cluster().stream());
+        return isOfAnotherCluster(one) && olderIds.anyMatch(lineage::knows);
     }
 
     private List<Snapshot> listHeldForSameLoss(Snapshot good, Snapshot before) {

@@ -17,15 +17,10 @@ record SnapshotOrder(Lineage lineage, Instant now) {
     private record DatedSnapshot(Snapshot snapshot, boolean isCredible) {}
 
     List<Snapshot> newestFirst(List<Snapshot> snapshots) {
-        return snapshots.stream()
-                .collect(Collectors.groupingBy(this::groupKey, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(this::sortGroup)
-                .reduce(List.of(), this::mergeSorted)
-                .stream()
-                .map(DatedSnapshot::snapshot)
-                .toList();
+        var groups = snapshots.stream()
+                .collect(Collectors.groupingBy(this::groupKey, LinkedHashMap::new, Collectors.toList()));
+        var merged = groups.values().stream().map(this::sortGroup).reduce(List.of(), this::mergeSorted);
+        return merged.stream().map(DatedSnapshot::snapshot).toList();
     }
 
     /// Snapshots without a number have only their dates, which compare among those of one kind.
@@ -37,11 +32,8 @@ record SnapshotOrder(Lineage lineage, Instant now) {
     }
 
     private List<DatedSnapshot> sortGroup(List<Snapshot> ofOneKind) {
-        var sorted = ofOneKind.stream()
-                .sorted(Comparator.comparingLong(Snapshot::sequenceNumber)
-                        .thenComparing(Snapshot::at)
-                        .reversed())
-                .toList();
+        var oldestFirst = Comparator.comparingLong(Snapshot::sequenceNumber).thenComparing(Snapshot::at);
+        var sorted = ofOneKind.stream().sorted(oldestFirst.reversed()).toList();
         return IntStream.range(0, sorted.size())
                 .mapToObj(at -> new DatedSnapshot(sorted.get(at), hasCredibleDate(sorted, at)))
                 .toList();

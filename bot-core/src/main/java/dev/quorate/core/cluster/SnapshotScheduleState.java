@@ -31,7 +31,7 @@ public record SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault,
     public enum Fault {
         /// A snapshot is overdue.
         LATE,
-        /// Copies fail or are overdue. The clause begins with the place's name and a colon.
+        /// Copies fail or are overdue. The clause begins with the off-site storage's name and a colon.
         COPY,
         /// The last restore test did not finish, or they are suspended.
         RESTORE_TEST,

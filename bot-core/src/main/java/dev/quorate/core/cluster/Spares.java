@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Finds the configured hosts that could become members.
 public final class Spares {
@@ -9,16 +10,15 @@ public final class Spares {
 
     /// Returns those that are no member, and have a stopped unit and no data. There are none without a quorum.
     public static List<Address> in(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
-                ? seen.hosts().stream()
-                        .filter(host -> host.unit()
-                                .filter(unit -> unit.stopped() || (unit.isPod() && !unit.startsAtBoot()))
-                                .isPresent())
-                        .filter(host ->
-                                host.data().filter(data -> !data.tellsWhoItIs()).isPresent())
-                        .map(HostView::address)
-                        .filter(host -> health.members().stream().noneMatch(member -> member.isAt(host)))
-                        .toList()
-                : List.of();
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return List.of();
+        }
+        Predicate<HostView.UnitFacts> staysDown = unit -> unit.stopped() || (unit.isPod() && !unit.startsAtBoot());
+        return seen.hosts().stream()
+                .filter(host -> host.unit().filter(staysDown).isPresent())
+                .filter(host -> host.data().filter(data -> !data.tellsWhoItIs()).isPresent())
+                .map(HostView::address)
+                .filter(host -> health.members().stream().noneMatch(member -> member.isAt(host)))
+                .toList();
     }
 }

@@ -37,7 +37,7 @@ public record SplitBrain(List<Side> sides) {
             return answers.stream()
                     .filter(Answered::isServing)
                     .findFirst()
-                    .map(SplitBrain::membersListedBy)
+                    .map(Answered::currentMembers)
                     .orElse(List.of());
         }
 
@@ -88,25 +88,24 @@ public record SplitBrain(List<Side> sides) {
     /// Whether two endpoints serve as the same member and are not the same server. One server may well have two
     /// endpoints, but it has one member list, one term and one machine.
     static boolean areDuplicates(Answered one, Answered other, ClusterState seen) {
-        return one.status().memberId().equals(other.status().memberId())
-                && !one.endpoint().equals(other.endpoint())
-                && (!membersListedBy(one).equals(membersListedBy(other))
-                        || one.status().term() != other.status().term()
-                        || Stream.of(one, other)
-                                        .flatMap(view -> identifyMachine(view, seen).stream())
-                                        .distinct()
-                                        .count()
-                                == 2);
+        if (!one.status().memberId().equals(other.status().memberId())
+                || one.endpoint().equals(other.endpoint())) {
+            return false;
+        }
+        var machines = Stream.of(one, other).flatMap(view -> identifyMachine(view, seen).stream());
+        return !one.currentMembers().equals(other.currentMembers())
+                || one.status().term() != other.status().term()
+                || machines.distinct().count() == 2;
     }
 
     /// Cloned machines may share their machine id, but not their boot id.
     private static Optional<String> identifyMachine(Answered view, ClusterState seen) {
         var host = view.endpoint().address();
+        var runs = seen.unit(host).filter(HostView.UnitFacts::running).isPresent();
+        var ownLog =
+                seen.wal(host).filter(log -> log.member().equals(view.status().memberId()));
         return seen.facts(host)
-                .filter(_ -> seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
-                        && walOn(host, seen)
-                                .filter(log -> log.member().equals(view.status().memberId()))
-                                .isPresent())
+                .filter(_ -> runs && ownLog.isPresent())
                 .map(facts -> facts.machineId() + " " + facts.bootId());
     }
 
@@ -143,61 +142,53 @@ public record SplitBrain(List<Side> sides) {
     }
 
     private static List<Side> groupByData(ClusterState seen, ClusterHealth.Clear health) {
-        return DataComparison.of(seen, health) instanceof DataComparison.Different different
-                        && different.majority().isEmpty()
-                ? different.groups().stream()
-                        .map(group -> buildSide(
-                                group.members().stream()
-                                        .flatMap(member -> seen.answeringAs(member.id()).stream())
-                                        .toList(),
-                                List.of(),
-                                seen))
-                        .toList()
-                : List.of();
+        var sides = new ArrayList<Side>();
+        if (DataComparison.of(seen, health) instanceof DataComparison.Different different
+                && different.majority().isEmpty()) {
+            for (var group : different.groups()) {
+                var answers = group.members().stream().flatMap(member -> seen.answeringAs(member.id()).stream());
+                sides.add(buildSide(answers.toList(), List.of(), seen));
+            }
+        }
+        return sides;
     }
 
     /// Without a quorum, a split shows only if every log is that of a cluster of one.
     private static List<Side> findStoppedSingles(ClusterState seen) {
-        var hosts = seen.addresses().stream()
-                .filter(host -> walOn(host, seen).isPresent() && !seen.seemsRetired(host))
-                .toList();
-        var areAlone = hosts.stream()
-                .allMatch(host -> seen.data(host)
-                        .flatMap(HostView.DataDirectory::database)
-                        .filter(stored -> stored.members().stream()
-                                .map(StoredMembers.One::id)
-                                .toList()
-                                .equals(List.of(walOn(host, seen).orElseThrow().member())))
-                        .isPresent());
-        return areAlone
-                ? hosts.stream()
-                        .map(host -> buildSide(List.of(), List.of(host), seen))
-                        .toList()
-                : List.of();
+        var sides = new ArrayList<Side>();
+        for (var host : seen.addresses()) {
+            var log = seen.wal(host);
+            if (log.isPresent() && !seen.seemsRetired(host)) {
+                var listed = seen.database(host).map(DatabaseEnd::members).orElse(List.of());
+                if (listed.size() != 1
+                        || !listed.getFirst().id().equals(log.get().member())) {
+                    return List.of();
+                }
+                sides.add(buildSide(List.of(), List.of(host), seen));
+            }
+        }
+        return sides;
     }
 
     /// Any other log belongs to the one side that misses its member, or else is a side of its own.
     private static List<Side> addStoppedHosts(List<Side> groups, ClusterState seen) {
         var all = new ArrayList<>(groups);
-        seen.addresses().stream()
-                .filter(host ->
-                        groups.stream().noneMatch(group -> group.hosts().contains(host)) && !seen.seemsRetired(host))
-                .forEach(host -> walOn(host, seen).ifPresent(log -> {
-                    var missing =
-                            all.stream().filter(side -> missesMember(side, log)).toList();
-                    if (missing.size() == 1) {
-                        var own = missing.getFirst();
-                        all.set(
-                                all.indexOf(own),
-                                buildSide(
-                                        own.answers(),
-                                        Stream.concat(own.hosts().stream(), Stream.of(host))
-                                                .toList(),
-                                        seen));
-                    } else {
-                        all.add(buildSide(List.of(), List.of(host), seen));
-                    }
-                }));
+        for (var host : seen.addresses()) {
+            var log = seen.wal(host);
+            var isPlaced = groups.stream().anyMatch(group -> group.hosts().contains(host));
+            if (isPlaced || seen.seemsRetired(host) || log.isEmpty()) {
+                continue;
+            }
+            var missing =
+                    all.stream().filter(side -> missesMember(side, log.get())).toList();
+            if (missing.size() == 1) {
+                var own = missing.getFirst();
+                var hosts = Stream.concat(own.hosts().stream(), Stream.of(host)).toList();
+                all.set(all.indexOf(own), buildSide(own.answers(), hosts, seen));
+            } else {
+                all.add(buildSide(List.of(), List.of(host), seen));
+            }
+        }
         return all;
     }
 
@@ -221,15 +212,7 @@ public record SplitBrain(List<Side> sides) {
                 .orElseGet(() -> new Side(hosts, hosts.getFirst(), Copy.on(hosts.getFirst(), seen), answers));
     }
 
-    private static Optional<HostView.WalIdentity> walOn(Address host, ClusterState seen) {
-        return seen.wal(host);
-    }
-
-    private static List<Member> membersListedBy(Answered view) {
-        return view.reading() instanceof EndpointView.Current current ? current.members() : List.of();
-    }
-
     private static List<MemberId> listedMemberIds(Answered view) {
-        return membersListedBy(view).stream().map(Member::id).toList();
+        return view.currentMembers().stream().map(Member::id).toList();
     }
 }

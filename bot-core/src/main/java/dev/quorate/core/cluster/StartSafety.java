@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.StartRequest.Kind;
+import java.util.ArrayList;
 import java.util.Optional;
 
 /// The gate's question about the data: could a start lose writes? It could if the member would vote without
@@ -13,15 +14,12 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     /// The undo of a recovery puts each side of a split back as it was, so what the other sides answer does not count.
     public StartSafety {
         if (start.kind() == Kind.UNDO_RECOVERY && start.cluster().isEmpty()) {
-            seen = seen.with(seen.endpoints().stream()
-                    .map(view -> start.givenUp().contains(view.endpoint().address())
-                            ? new EndpointView.Silent(
-                                    view.endpoint(),
-                                    view.evidence(),
-                                    EndpointView.Silence.REFUSED,
-                                    "it is on another side")
-                            : view)
-                    .toList());
+            var views = new ArrayList<>(seen.endpoints());
+            var refused = EndpointView.Silence.REFUSED;
+            views.replaceAll(view -> start.givenUp().contains(view.endpoint().address())
+                    ? new EndpointView.Silent(view.endpoint(), view.evidence(), refused, "it is on another side")
+                    : view);
+            seen = seen.with(views);
         }
     }
 
@@ -121,16 +119,15 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         var isExpected = !seen.answered().isEmpty()
                 && seen.hosts().stream()
                         .map(HostView::address)
-                        .allMatch(other ->
-                                seen.facts(other).isPresent() || start.givenUp().contains(other) || isAnswering(other))
+                        .filter(other ->
+                                seen.facts(other).isEmpty() && !start.givenUp().contains(other))
+                        .allMatch(this::isAnswering)
                 && seen.answered().stream().allMatch(this::expectsNewMember)
                 && seen.addresses().stream()
-                        .filter(other -> !other.equals(host())
-                                && seen.unit(other)
-                                        .filter(unit -> !unit.stopped())
-                                        .isPresent())
                         .filter(other ->
-                                seen.host(other).flatMap(Lineage::logOn).isPresent())
+                                !other.equals(host()) && seen.wal(other).isPresent())
+                        .filter(other ->
+                                seen.unit(other).filter(unit -> !unit.stopped()).isPresent())
                         .allMatch(this::isAnswering);
         return isExpected
                 ? Optional.empty()
@@ -240,12 +237,11 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     }
 
     private Optional<StartVerdict> refuseForLostData(String why) {
+        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        var remedy = hasQuorum ? Remedy.ofCommand(BotCommand.replace(host())) : Remedy.diagnose();
         return refuseStart(
                 why + " The member would vote without knowing what it has acknowledged.",
-                (seen.health() instanceof ClusterHealth.Clear
-                                ? Remedy.ofCommand(BotCommand.replace(host()))
-                                : Remedy.diagnose())
-                        .withCaution("Keep etcd stopped there."));
+                remedy.withCaution("Keep etcd stopped there."));
     }
 
     private Optional<StartVerdict> reportUnreadData() {

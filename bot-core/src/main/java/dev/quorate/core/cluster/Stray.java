@@ -2,9 +2,9 @@ package dev.quorate.core.cluster;
 
 import java.util.Optional;
 
-/// A member's host that runs a cluster of its own beside a quorum that misses it. That happens when a snapshot is
-/// restored on one host alone, when it is started with force-new-cluster, and when a member that lists only itself
-/// loses its data.
+/// A member that has split off: its host runs a single-member cluster beside a quorum that still lists it. That
+/// happens when a snapshot is restored on one host alone, when it is started with force-new-cluster, and when a member
+/// that lists only itself loses its data.
 ///
 /// - `member`: its entry in the list of the others
 /// - `rest`: the observation as if the stray did not answer; `health` is derived from it
@@ -39,13 +39,8 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
     /// Whether a host holds what a stopped stray leaves: data under another cluster id, whose newest change the cluster
     /// has too. Any other data under such an id may be another cluster's only copy.
     public static boolean isCovered(ClusterState seen, ClusterHealth.Clear health, Address host) {
-        return seen.data(host)
-                .filter(data -> data.wal()
-                        .filter(log -> !log.cluster().equals(health.id()))
-                        .isPresent())
-                .flatMap(HostView.DataDirectory::database)
-                .filter(stored -> stored.shared() == Shared.YES)
-                .isPresent();
+        return seen.clusterIdOn(host).filter(id -> !id.equals(health.id())).isPresent()
+                && seen.database(host).map(DatabaseEnd::shared).equals(Optional.of(Shared.YES));
     }
 
     public Address host() {

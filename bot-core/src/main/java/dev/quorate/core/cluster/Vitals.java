@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is read at an endpoint only to find a cause.
+/// The diagnostic data of one endpoint, read only to find a cause.
 ///
 /// - `credentials`: what the bot shows there
 /// - `denial`: why etcd turns the bot away, if it does
@@ -101,26 +101,16 @@ public record Vitals(
 
     /// Returns what the counters have gained between the two samples; empty if etcd has restarted between them.
     public Optional<Metrics> gained() {
-        return samples.size() < 2
-                        || !samples.getFirst()
-                                .started()
-                                .equals(samples.getLast().started())
-                ? Optional.empty()
-                : Optional.of(samples.getLast().minus(samples.getFirst()));
+        var isOfOneProcess = samples.size() >= 2
+                && samples.getFirst().started().equals(samples.getLast().started());
+        return isOfOneProcess ? Optional.of(samples.getLast().minus(samples.getFirst())) : Optional.empty();
     }
 
     /// Takes from a later reading what that has found.
     public Vitals completedBy(Vitals later) {
         var port = later.clientPort instanceof Contact.Untried ? clientPort : later.clientPort;
-        return new Vitals(
-                later.credentials,
-                port,
-                later.denial.or(() -> denial),
-                samples,
-                peerPort,
-                resampled,
-                contents,
-                gateway);
+        var denied = later.denial.or(() -> denial);
+        return new Vitals(later.credentials, port, denied, samples, peerPort, resampled, contents, gateway);
     }
 
     public Vitals showingPeers(Contact peer) {

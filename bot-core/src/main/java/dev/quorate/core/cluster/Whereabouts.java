@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Where a listed member really is: the host that answers as it or holds its log, whatever the member list says.
+/// The actual host of a listed member: the one that answers as it or holds its log, whatever the member list says.
 public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) {
 
     private static final Set<String> LOCAL = Set.of("localhost", "127.0.0.1", "::1");
@@ -22,11 +22,8 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
                 .filter(host -> answering.map(host.address()::equals).orElse(true))
                 .filter(host -> host.wal().equals(log))
                 .toList();
-        return hosts.size() == 1
-                ? hosts.getFirst()
-                        .unit()
-                        .map(unit -> new Whereabouts(member, hosts.getFirst().address(), unit))
-                : Optional.empty();
+        var only = Optional.of(hosts).filter(all -> all.size() == 1).map(List::getFirst);
+        return only.flatMap(host -> host.unit().map(unit -> new Whereabouts(member, host.address(), unit)));
     }
 
     /// Finds the voters of the last known member list by the logs on the hosts.

@@ -115,12 +115,8 @@ public sealed interface Cure {
         /// The question, and then both answers as plain cures that begin with their condition.
         @Override
         public List<Cure> spelledOut() {
-            return Stream.of(
-                            Stream.<Cure>of(new ByHand(words)),
-                            prefixFirstCure("If so: ", yes),
-                            prefixFirstCure("If not: ", no))
-                    .flatMap(cures -> cures)
-                    .toList();
+            var answers = Stream.concat(prefixFirstCure("If so: ", yes), prefixFirstCure("If not: ", no));
+            return Stream.concat(Stream.of(new ByHand(words)), answers).toList();
         }
 
         private static Stream<Cure> prefixFirstCure(String condition, List<Cure> cures) {

@@ -52,14 +52,7 @@ public record Finding(
 
     /// Returns a copy with only those cures that fit.
     public Finding keeping(Predicate<Cure> fits) {
-        return new Finding(
-                code,
-                severity,
-                subject,
-                summary,
-                evidence,
-                meaning,
-                cures.stream().filter(fits).toList());
+        return withCures(cures.stream().filter(fits).toList());
     }
 
     public Finding withCures(List<Cure> others) {

@@ -115,13 +115,8 @@ public record Report(
         if (kept.size() < rows.size() || file.isPresent()) {
             kept.add(Row.text("I show logs only to people who are listed in my configuration."));
         }
-        return new Report(
-                verdict,
-                kept,
-                findings.stream().map(Finding::withoutLogs).toList(),
-                buttons,
-                Optional.empty(),
-                moreFollows);
+        var unquoted = findings.stream().map(Finding::withoutLogs).toList();
+        return new Report(verdict, kept, unquoted, buttons, Optional.empty(), moreFollows);
     }
 
     public String text() {

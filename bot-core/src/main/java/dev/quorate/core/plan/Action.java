@@ -160,11 +160,9 @@ public sealed interface Action {
 
         /// Returns the actions that carry it out now. A blocked leader would hold up every client's leases.
         public List<Action> actionsIn(ClusterState seen) {
-            return seen.health() instanceof ClusterHealth.Clear health
-                            && health.leader().equals(member)
-                            && !heir.isNobody()
-                    ? List.of(new MoveLeader(member, heir), this)
-                    : List.of(this);
+            var leads = seen.health() instanceof ClusterHealth.Clear health
+                    && health.leader().equals(member);
+            return leads && !heir.isNobody() ? List.of(new MoveLeader(member, heir), this) : List.of(this);
         }
     }
 
@@ -205,10 +203,7 @@ public sealed interface Action {
         @Override
         public Effects effects() {
             return Effects.ofFileChange(
-                    host,
-                    Pace.PROMPT,
-                    new Probe.MovableData(host, dataDirectory),
-                    new Probe.UnusedData(host, dataDirectory));
+                    host, new Probe.MovableData(host, dataDirectory), new Probe.UnusedData(host, dataDirectory));
         }
     }
 
@@ -216,7 +211,7 @@ public sealed interface Action {
     record PutBack(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.MovableData(host, dataDirectory));
+            return Effects.ofFileChange(host, new Probe.MovableData(host, dataDirectory));
         }
     }
 
@@ -224,7 +219,7 @@ public sealed interface Action {
     record Mount(Address host, String directory, boolean byUnit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(host, Pace.PROMPT);
+            return Effects.ofFileChange(host);
         }
     }
 
@@ -232,8 +227,7 @@ public sealed interface Action {
     record ChangeOwner(Address host, String dataDirectory, String owner) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(
-                    host, Pace.PROMPT, new Probe.User(host, owner), new Probe.Directory(host, dataDirectory));
+            return Effects.ofFileChange(host, new Probe.User(host, owner), new Probe.Directory(host, dataDirectory));
         }
     }
 
@@ -241,14 +235,14 @@ public sealed interface Action {
     record WriteDropIn(Address host, String unit, String path, String content) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.Directory(host, Effects.folderOf(path)));
+            return Effects.ofFileChange(host, new Probe.Directory(host, Effects.folderOf(path)));
         }
     }
 
     record RemoveDropIn(Address host, String unit, String path) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(host, Pace.PROMPT);
+            return Effects.ofFileChange(host);
         }
     }
 
@@ -257,17 +251,14 @@ public sealed interface Action {
         @Override
         public Effects effects() {
             return Effects.ofFileChange(
-                    host,
-                    Pace.PROMPT,
-                    new Probe.RootsDirectory(host, Effects.folderOf(path)),
-                    new Probe.User(host, owner));
+                    host, new Probe.RootsDirectory(host, Effects.folderOf(path)), new Probe.User(host, owner));
         }
     }
 
     record RemoveSettings(Address host, String path) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(host, Pace.PROMPT);
+            return Effects.ofFileChange(host);
         }
     }
 
@@ -275,11 +266,8 @@ public sealed interface Action {
     record MoveManifest(Address host, String from, String to) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(
-                    host,
-                    Pace.PROMPT,
-                    new Probe.Directory(host, Effects.folderOf(from)),
-                    new Probe.Directory(host, Effects.folderOf(to)));
+            var source = new Probe.Directory(host, Effects.folderOf(from));
+            return Effects.ofFileChange(host, source, new Probe.Directory(host, Effects.folderOf(to)));
         }
     }
 
@@ -304,12 +292,9 @@ public sealed interface Action {
     record CopyData(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(
-                    host,
-                    Pace.COPIES_DATA,
-                    new Probe.WritableData(host, dataDirectory),
-                    new Probe.UnusedData(host, dataDirectory),
-                    new Need.SpaceForCopy(host));
+            var writable = new Probe.WritableData(host, dataDirectory);
+            var unused = new Probe.UnusedData(host, dataDirectory);
+            return Effects.ofFileChange(host, Pace.COPIES_DATA, writable, unused, new Need.SpaceForCopy(host));
         }
     }
 
@@ -318,7 +303,7 @@ public sealed interface Action {
     record CommitLog(Address host, String dataDirectory) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.WritableData(host, dataDirectory));
+            return Effects.ofFileChange(host, new Probe.WritableData(host, dataDirectory));
         }
     }
 
@@ -327,13 +312,9 @@ public sealed interface Action {
     record BackUpData(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(
-                            host,
-                            Pace.COPIES_DATA,
-                            new Probe.WritableData(host, dataDirectory),
-                            new Probe.BackupTool(host),
-                            new Need.SpaceForCopy(host))
-                    .withExplainedFacts();
+            var data = new Probe.WritableData(host, dataDirectory);
+            Need[] needs = {data, new Probe.BackupTool(host), new Need.SpaceForCopy(host)};
+            return Effects.ofFileChange(host, Pace.COPIES_DATA, needs).withExplainedFacts();
         }
     }
 
@@ -343,7 +324,7 @@ public sealed interface Action {
     record UnmaskAndReload(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.Reload(host));
+            return Effects.ofFileChange(host, new Probe.Reload(host));
         }
     }
 
@@ -351,7 +332,7 @@ public sealed interface Action {
     record Reload(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.Reload(host));
+            return Effects.ofFileChange(host, new Probe.Reload(host));
         }
     }
 
@@ -389,7 +370,7 @@ public sealed interface Action {
 
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(host, Pace.PROMPT);
+            return Effects.ofFileChange(host);
         }
     }
 
@@ -457,11 +438,8 @@ public sealed interface Action {
             implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(
-                    host,
-                    Pace.COPIES_DATA,
-                    new Probe.WritableData(host, dataDirectory),
-                    new Need.SnapshotFile(host, fileName));
+            var writable = new Probe.WritableData(host, dataDirectory);
+            return Effects.ofFileChange(host, Pace.COPIES_DATA, writable, new Need.SnapshotFile(host, fileName));
         }
     }
 
@@ -501,12 +479,9 @@ public sealed interface Action {
 
         @Override
         public Effects effects() {
-            return Effects.ofFileChange(
-                            host,
-                            Pace.COPIES_DATA,
-                            new Probe.User(host, owner),
-                            new Probe.RestoreTool(host, dataDirectory, program, owner),
-                            new Need.Newcomer(peerUrl))
+            var tool = new Probe.RestoreTool(host, dataDirectory, program, owner);
+            Need[] needs = {new Probe.User(host, owner), tool, new Need.Newcomer(peerUrl)};
+            return Effects.ofFileChange(host, Pace.COPIES_DATA, needs)
                     .withExplainedFacts(new Fact.Host(host), new Fact.Identity());
         }
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// A person's parsed request: the runbook, the cluster, the typed arguments and the reason. `asker` is the person's
+/// A parsed request for a plan: the runbook, the cluster, the typed arguments and the reason. `asker` is the person's
 /// name in the configuration. `slots` are keyed by their names in the runbook's phrase.
 public record Ask(
         String runbook, ClusterName cluster, Map<String, Argument> slots, Optional<String> reason, String asker) {

@@ -101,12 +101,8 @@ final class CanonicalPlanText {
     /// Records print every component by name; strings inside come from typed values or are escaped here as a
     /// whole.
     private void appendLine(String key, Object value) {
-        text.append(key)
-                .append(": ")
-                .append(value.toString()
-                        .replace("\\", "\\\\")
-                        .replace("\n", "\\n")
-                        .replace("\r", "\\r"))
-                .append('\n');
+        var escaped =
+                value.toString().replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
+        text.append(key).append(": ").append(escaped).append('\n');
     }
 }

@@ -40,13 +40,12 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return checkOnHost(
-                    seen,
-                    host,
-                    found -> found.fingerprint(KeyPair::current).equals(fingerprint)
-                            ? Verdict.holds("the certificates on " + host + " end on "
-                                    + describeExpiry(found, KeyPair::current))
-                            : Verdict.not("the certificates on " + host + " are not those that the plan found"));
+            return checkOnHost(seen, host, found -> {
+                return found.fingerprint(KeyPair::current).equals(fingerprint)
+                        ? Verdict.holds(
+                                "the certificates on " + host + " end on " + describeExpiry(found, KeyPair::current))
+                        : Verdict.not("the certificates on " + host + " are not those that the plan found");
+            });
         }
     }
 
@@ -86,10 +85,9 @@ public sealed interface CertificateCheck extends Check {
                         && !found.fingerprint(KeyPair::stagedOrCurrent).equals(fingerprint)) {
                     return Verdict.never("the new certificates on " + host + " have changed since the plan was made");
                 }
-                return toVerdict(
-                        new CertificateValidator(seen, host, found).checkStaged(),
-                        "the new certificates on " + host + " are in order, and end on "
-                                + describeExpiry(found, KeyPair::stagedOrCurrent));
+                var fault = new CertificateValidator(seen, host, found).checkStaged();
+                var end = describeExpiry(found, KeyPair::stagedOrCurrent);
+                return toVerdict(fault, "the new certificates on " + host + " are in order, and end on " + end);
             });
         }
     }
@@ -103,16 +101,14 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return checkOnHost(
-                    seen,
-                    host,
-                    found -> found.hasStaged()
-                                    || found.fingerprint(KeyPair::current).equals(oldFingerprint)
-                            ? Verdict.not("the new certificates are not in place on " + host)
-                            : toVerdict(
-                                    new CertificateValidator(seen, host, found).checkCurrent(),
-                                    "the certificates on " + host + " now end on "
-                                            + describeExpiry(found, KeyPair::current)));
+            return checkOnHost(seen, host, found -> {
+                if (found.hasStaged() || found.fingerprint(KeyPair::current).equals(oldFingerprint)) {
+                    return Verdict.not("the new certificates are not in place on " + host);
+                }
+                var fault = new CertificateValidator(seen, host, found).checkCurrent();
+                var end = describeExpiry(found, KeyPair::current);
+                return toVerdict(fault, "the certificates on " + host + " now end on " + end);
+            });
         }
     }
 
@@ -131,13 +127,11 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return checkOnHost(
-                    seen,
-                    host,
-                    found -> toVerdict(
-                            new CertificateValidator(seen, host, found).checkReplaced(),
-                            "the certificates on " + host + " are in order, and end on "
-                                    + describeExpiry(found, KeyPair::current)));
+            return checkOnHost(seen, host, found -> {
+                var fault = new CertificateValidator(seen, host, found).checkReplaced();
+                var end = describeExpiry(found, KeyPair::current);
+                return toVerdict(fault, "the certificates on " + host + " are in order, and end on " + end);
+            });
         }
     }
 
@@ -161,19 +155,18 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return checkOnHost(
-                    seen,
-                    host,
-                    found -> ports.stream()
-                            .filter(port -> !found.showsItsFile(port))
-                            .findFirst()
-                            .map(port -> Verdict.not(
-                                    found.stalePorts().contains(port)
-                                            ? "etcd on " + host + " needs a restart by hand: its " + describePort(port)
-                                                    + " still shows another certificate than its file has"
-                                            : "the " + describePort(port) + " of " + host
-                                                    + " shows no certificate to a new connection"))
-                            .orElseGet(() -> Verdict.holds(words())));
+            return checkOnHost(seen, host, found -> {
+                var port =
+                        ports.stream().filter(one -> !found.showsItsFile(one)).findFirst();
+                if (port.isEmpty()) {
+                    return Verdict.holds(words());
+                }
+                var name = describePort(port.get());
+                return found.stalePorts().contains(port.get())
+                        ? Verdict.not("etcd on " + host + " needs a restart by hand: its " + name
+                                + " still shows another certificate than its file has")
+                        : Verdict.not("the " + name + " of " + host + " shows no certificate to a new connection");
+            });
         }
 
         private static String describePort(Use port) {
@@ -251,16 +244,15 @@ public sealed interface CertificateCheck extends Check {
     }
 
     private static Verdict checkOnHost(ClusterState seen, Address host, Function<HostCertificates, Verdict> question) {
-        return VerdictFactory.withUnit(
-                seen,
-                host,
-                _ -> seen.exam()
-                        .certificates()
-                        .findOnHost(host)
-                        .map(found -> found.isBusy()
-                                ? Verdict.not("a renewal is still at work on " + host)
-                                : question.apply(found))
-                        .orElseGet(() -> Verdict.not("I cannot read the certificates on " + host)));
+        return VerdictFactory.withUnit(seen, host, _ -> {
+            var found = seen.exam().certificates().findOnHost(host);
+            if (found.isEmpty()) {
+                return Verdict.not("I cannot read the certificates on " + host);
+            }
+            return found.get().isBusy()
+                    ? Verdict.not("a renewal is still at work on " + host)
+                    : question.apply(found.get());
+        });
     }
 
     private static Verdict toVerdict(Optional<Fault> fault, String proof) {

@@ -51,13 +51,11 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             // A scheduled one does not stand in for the plan's own, because retention deletes it.
             return seen.snapshots().stream()
-                    .filter(snapshot -> !snapshot.at().isBefore(since)
-                            && !snapshot.isDatedAfter(seen.at())
-                            && snapshot.provenance().maker() == Provenance.Maker.PLAN)
+                    .filter(one -> !one.at().isBefore(since) && !one.isDatedAfter(seen.at()))
+                    .filter(one -> one.provenance().maker() == Provenance.Maker.PLAN)
                     .findFirst()
-                    .map(snapshot -> Verdict.holds("snapshot of " + snapshot.bytes() + " bytes at revision "
-                            + snapshot.revision() + ", in "
-                            + snapshot.path()))
+                    .map(one -> Verdict.holds("snapshot of " + one.bytes() + " bytes at revision " + one.revision()
+                            + ", in " + one.path()))
                     .orElse(Verdict.not("there is no verified snapshot for this plan yet"));
         }
     }
@@ -231,12 +229,10 @@ public sealed interface ClusterCheck extends Check {
                 if (learner.isEmpty() || leader.isEmpty()) {
                     return Verdict.not("the learner or the leader does not answer");
                 }
-                var behind = Math.max(
-                        0,
-                        leader.get().status().appliedIndex()
-                                - learner.get().status().appliedIndex());
-                return VerdictFactory.holdsIf(
-                        behind < entriesBehind, "the learner is " + behind + " entries behind the leader");
+                var applied = learner.get().status().appliedIndex();
+                var behind = Math.max(0, leader.get().status().appliedIndex() - applied);
+                var state = "the learner is " + behind + " entries behind the leader";
+                return VerdictFactory.holdsIf(behind < entriesBehind, state);
             });
         }
     }
@@ -281,15 +277,15 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
-                    seen,
-                    health -> health.members().size() == 1
-                                    && health.members().getFirst().id().equals(member)
-                                    && health.quorum().healthy() == 1
-                            ? Verdict.holds(VerdictFactory.describeMember(health, member)
-                                    + " is the only member and healthy, revision " + health.revision())
-                            : Verdict.not(health.quorum().words() + "; the members are "
-                                    + VerdictFactory.describeMembers(health) + explainLeftoverLearner(health)));
+            return VerdictFactory.withQuorum(seen, health -> {
+                var isAlone =
+                        health.members().size() == 1 && health.member(member).isPresent();
+                return isAlone && health.quorum().healthy() == 1
+                        ? Verdict.holds(VerdictFactory.describeMember(health, member)
+                                + " is the only member and healthy, revision " + health.revision())
+                        : Verdict.not(health.quorum().words() + "; the members are "
+                                + VerdictFactory.describeMembers(health) + explainLeftoverLearner(health));
+            });
         }
 
         /// Explains how to remove a leftover learner, which the lone voter is able to do.

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The exact commands and file contents that a person would type for an action. They are used for the full plan, for
 /// `--json`, and to compare Quorate with manual work. Quorate never runs these lines: it calls etcd's API and sends
@@ -80,11 +81,10 @@ public final class Commands {
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.pingCommand());
             case HostCheck.Enabled(var host, var unit, _) ->
                 List.of("ssh " + host + " systemctl is-enabled " + unit);
-            case HostCheck.DataEntry(var host, var directory, _) ->
-                List.of(sudoOverSsh(host, "ls -A " + directory));
+            case HostCheck.DataEntry(var host, var directory, _) -> asRoot(host, "ls -A " + directory);
             case HostCheck.Runs(var host, var unit) -> List.of(systemctlShow(host, unit, "ActiveState,MainPID"));
             case HostCheck.HoldsLog(var host, var directory, _) ->
-                List.of(sudoOverSsh(host, "ls -A " + directory + "/member/wal"));
+                asRoot(host, "ls -A " + directory + "/member/wal");
             case ClusterCheck.AllHealthy _,
                     RecoveryCheck.AllBack _,
                     RecoveryCheck.Reached _,
@@ -99,12 +99,10 @@ public final class Commands {
                 List.of(systemctlShow(host, unit, "LoadState,ActiveState,MainPID"));
             case HostCheck.Unmasked(var host, var unit) -> List.of(systemctlShow(host, unit, "LoadState"));
             case HostCheck.Cleared(var host, var unit) -> List.of(systemctlShow(host, unit, "LoadState,DropInPaths"));
-            case HostCheck.NoData(var host, var directory) -> List.of(sudoOverSsh(host, "ls -A " + directory));
-            case HostCheck.NothingAside(var host, var directory, _) ->
-                List.of(sudoOverSsh(host, "ls -A " + directory));
+            case HostCheck.NoData(var host, var directory) -> asRoot(host, "ls -A " + directory);
+            case HostCheck.NothingAside(var host, var directory, _) -> asRoot(host, "ls -A " + directory);
             case HostCheck.DropInOnDisk(var host, var path, _) -> List.of("ssh " + host + " sha256sum " + path);
-            case HostCheck.RivalManifest(var host, _, _) ->
-                List.of(sudoOverSsh(host, "ls " + Container.MANIFESTS));
+            case HostCheck.RivalManifest(var host, _, _) -> asRoot(host, "ls " + Container.MANIFESTS);
             case HostCheck.DropInGone(var host, var path) -> List.of("ssh " + host + " test ! -e " + path);
             case HostCheck.Computed(var host, var unit, _, _, _, _) -> showUnitSettings(host, unit);
             case ClusterCheck.Answers(var host, _, _) ->
@@ -156,71 +154,66 @@ public final class Commands {
         return switch (action) {
             case Action.Disable(_, var unit)
             when Container.isKubelet(unit) ->
-                List.of(sudoOverSsh(at, "mv -T --backup=numbered " + Container.MANIFEST + " " + Container.PARKED));
+                asRoot(at, "mv -T --backup=numbered " + Container.MANIFEST + " " + Container.PARKED);
             case Action.Enable(_, var unit)
-            when Container.isKubelet(unit) ->
-                List.of(sudoOverSsh(at, "mv -nT " + Container.PARKED + " " + Container.MANIFEST));
+            when Container.isKubelet(unit) -> asRoot(at, "mv -nT " + Container.PARKED + " " + Container.MANIFEST);
             case Action.RemoveDropIn(_, var unit, var path)
-            when Container.isKubelet(unit) ->
-                List.of(sudoOverSsh(at, "umount " + Container.MANIFEST), sudoOverSsh(at, "rm -f " + path));
+            when Container.isKubelet(unit) -> asRoot(at, "umount " + Container.MANIFEST, "rm -f " + path);
             case Action.Fence(_, var unit) -> stopCommands(at, unit);
             case Action.StopMember(_, var unit, _) -> stopCommands(at, unit);
             case Action.UnmaskAndStart(_, var unit) ->
-                List.of(
-                        sudoOverSsh(at, Mask.unmaskCommand(unit)),
-                        sudoOverSsh(at, "systemctl daemon-reload"),
-                        sudoOverSsh(at, "systemctl start --no-block " + unit));
+                asRoot(at, Mask.unmaskCommand(unit), "systemctl daemon-reload", "systemctl start --no-block " + unit);
             case Action.SetAside(_, var directory, var suffix) ->
-                List.of(
-                        sudoOverSsh(at, "mv -T " + directory + "/member " + directory + "/member." + suffix),
-                        sudoOverSsh(at, "mv -T " + directory + "/proxy " + directory + "/proxy." + suffix));
+                asRoot(
+                        at,
+                        "mv -T " + directory + "/member " + directory + "/member." + suffix,
+                        "mv -T " + directory + "/proxy " + directory + "/proxy." + suffix);
             case Action.PutBack(_, var directory, var suffix) ->
-                List.of(
-                        sudoOverSsh(at, "mv -T " + directory + "/member." + suffix + " " + directory + "/member"),
-                        sudoOverSsh(at, "mv -T " + directory + "/proxy." + suffix + " " + directory + "/proxy"));
+                asRoot(
+                        at,
+                        "mv -T " + directory + "/member." + suffix + " " + directory + "/member",
+                        "mv -T " + directory + "/proxy." + suffix + " " + directory + "/proxy");
             case Action.WriteDropIn(_, _, var path, var content) ->
                 List.of(sudoOverSsh(at, "install -D -m 0644 /dev/stdin " + path) + " <<'END'\n" + content + "END");
-            case Action.RemoveDropIn(_, _, var path) -> List.of(sudoOverSsh(at, "rm -f " + path));
+            case Action.RemoveDropIn(_, _, var path) -> asRoot(at, "rm -f " + path);
             case Action.UnmaskAndReload(_, var unit) ->
-                List.of(
-                        sudoOverSsh(at, Mask.unmaskCommand(unit)),
-                        sudoOverSsh(at, "systemctl daemon-reload"),
-                        sudoOverSsh(at, "systemd-analyze verify --man=no " + unit));
+                asRoot(
+                        at,
+                        Mask.unmaskCommand(unit),
+                        "systemctl daemon-reload",
+                        "systemd-analyze verify --man=no " + unit);
             case Action.Mount(_, var directory, var byUnit) ->
-                List.of(sudoOverSsh(at, (byUnit ? "systemctl start " : "mount ") + directory));
+                asRoot(at, (byUnit ? "systemctl start " : "mount ") + directory);
             case Action.ChangeOwner(_, var directory, var owner) ->
-                List.of(
-                        sudoOverSsh(at, "chown -h " + owner + ": " + directory),
-                        sudoOverSsh(at, "chown -hR " + owner + ": " + directory + "/member"));
+                asRoot(at, "chown -h " + owner + ": " + directory, "chown -hR " + owner + ": " + directory + "/member");
             case Action.StartDependents(_, var units, _) ->
                 units.stream()
                         .map(unit -> sudoOverSsh(at, "systemctl start --no-block " + ALONE + escapeTwice(unit)))
                         .toList();
-            case Action.Reload _ -> List.of(sudoOverSsh(at, "systemctl daemon-reload"));
-            case Action.Starts start -> List.of(sudoOverSsh(at, "systemctl start --no-block " + start.unit()));
+            case Action.Reload _ -> asRoot(at, "systemctl daemon-reload");
+            case Action.Starts start -> asRoot(at, "systemctl start --no-block " + start.unit());
             case Action.WriteSettings(_, var path, var owner, var content) ->
                 List.of(sudoOverSsh(at, "install -D -m 0600 -o " + owner + " /dev/stdin " + path) + " <<'END'\n"
                         + SettingsRedactor.redact(content) + "END");
             case Action.MoveManifest(_, var from, var to) ->
-                List.of(sudoOverSsh(at, "mv -nT " + escapeTwice(from) + " " + escapeTwice(to)));
-            case Action.RemoveSettings(_, var path) -> List.of(sudoOverSsh(at, "rm -f " + path));
-            case Action.Disable(_, var unit) -> List.of(sudoOverSsh(at, "systemctl disable " + unit));
-            case Action.Enable(_, var unit) -> List.of(sudoOverSsh(at, "systemctl enable " + unit));
+                asRoot(at, "mv -nT " + escapeTwice(from) + " " + escapeTwice(to));
+            case Action.RemoveSettings(_, var path) -> asRoot(at, "rm -f " + path);
+            case Action.Disable(_, var unit) -> asRoot(at, "systemctl disable " + unit);
+            case Action.Enable(_, var unit) -> asRoot(at, "systemctl enable " + unit);
             case Action.CopyData(_, var directory, var suffix) ->
-                List.of(
-                        sudoOverSsh(at, "cp -aT " + directory + "/member " + directory + "/member." + suffix),
-                        sudoOverSsh(at, "find " + directory + "/member." + suffix + " -type f -exec sha256sum {} +"));
+                asRoot(
+                        at,
+                        "cp -aT " + directory + "/member " + directory + "/member." + suffix,
+                        "find " + directory + "/member." + suffix + " -type f -exec sha256sum {} +");
             case Action.CommitLog(_, var directory) ->
                 List.of("# no tool of etcd does this: append one HardState record, with the last index as its commit,"
                         + " to the last file in "
                         + directory + "/member/wal on " + at);
             case Action.BackUpData(_, var directory, var suffix) ->
-                List.of(
-                        sudoOverSsh(
-                                at,
-                                "etcdctl backup --data-dir " + directory + " --backup-dir " + directory + "/backup."
-                                        + suffix),
-                        sudoOverSsh(at, "find " + directory + "/backup." + suffix + " -type f -exec sha256sum {} +"));
+                asRoot(
+                        at,
+                        "etcdctl backup --data-dir " + directory + " --backup-dir " + directory + "/backup." + suffix,
+                        "find " + directory + "/backup." + suffix + " -type f -exec sha256sum {} +");
             case Action.SendSnapshot(_, var file, _, var directory, var name) ->
                 List.of("ssh " + at + " sudo install -m 0600 /dev/stdin " + directory + "/" + name + " < " + file);
             case Action.RestoreData made -> restoreCommands(made);
@@ -229,19 +222,15 @@ public final class Commands {
     }
 
     private static List<String> restoreCommands(Action.RestoreData made) {
-        var at = made.host();
-        var fresh = made.dataDirectory() + "/restored";
-        return List.of(
-                sudoOverSsh(
-                        at,
-                        restoreProgram(made) + " snapshot restore " + made.dataDirectory() + "/"
-                                + made.snapshotName() + (made.fromAside().isPresent() ? " --skip-hash-check" : "")
-                                + " --name " + made.memberName() + " --initial-cluster "
-                                + made.initialCluster() + " --initial-cluster-token " + made.token()
-                                + " --initial-advertise-peer-urls " + made.peerUrl() + " --data-dir " + fresh
-                                + (made.bump() > 0 ? " --bump-revision " + made.bump() + " --mark-compacted" : "")),
-                sudoOverSsh(at, "chown -R " + made.owner() + " " + fresh),
-                sudoOverSsh(at, "mv -T " + fresh + "/member " + made.dataDirectory() + "/member"));
+        var data = made.dataDirectory();
+        var fresh = data + "/restored";
+        var restore = restoreProgram(made) + " snapshot restore " + data + "/" + made.snapshotName()
+                + (made.fromAside().isPresent() ? " --skip-hash-check" : "") + " --name " + made.memberName()
+                + " --initial-cluster " + made.initialCluster() + " --initial-cluster-token " + made.token()
+                + " --initial-advertise-peer-urls " + made.peerUrl() + " --data-dir " + fresh
+                + (made.bump() > 0 ? " --bump-revision " + made.bump() + " --mark-compacted" : "");
+        var chown = "chown -R " + made.owner() + " " + fresh;
+        return asRoot(made.host(), restore, chown, "mv -T " + fresh + "/member " + data + "/member");
     }
 
     private static List<String> stopCommands(Address at, String unit) {
@@ -260,6 +249,10 @@ public final class Commands {
 
     private static String sudoOverSsh(Address at, String command) {
         return "ssh " + at + " sudo " + command;
+    }
+
+    private static List<String> asRoot(Address at, String... commands) {
+        return Stream.of(commands).map(command -> sudoOverSsh(at, command)).toList();
     }
 
     /// `program` is either a program on the host or `ENGINE:IMAGE#TOOL`.

@@ -35,13 +35,12 @@ public sealed interface CureCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withData(
-                    seen,
-                    host,
-                    _ -> seen.facts(host).orElseThrow().symptoms().absentMounts().stream()
-                                    .anyMatch(mount -> mount.directory().equals(directory))
-                            ? Verdict.not(directory + " is not mounted")
-                            : Verdict.holds(directory + " is mounted"));
+            return VerdictFactory.withData(seen, host, _ -> {
+                var absent = seen.facts(host).orElseThrow().symptoms().absentMounts();
+                var isMounted =
+                        absent.stream().noneMatch(mount -> mount.directory().equals(directory));
+                return VerdictFactory.holdsIf(isMounted, directory + (isMounted ? " is mounted" : " is not mounted"));
+            });
         }
     }
 
@@ -78,17 +77,18 @@ public sealed interface CureCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Stray.in(seen)
-                    .filter(stray -> stray.host().equals(host))
-                    .map(stray -> compareRevisions(stray.revision(), stray.health()))
-                    .orElseGet(() -> VerdictFactory.withQuorum(
+            var stray = Stray.in(seen).filter(found -> found.host().equals(host));
+            if (stray.isPresent()) {
+                return compareRevisions(stray.get().revision(), stray.get().health());
+            }
+            return VerdictFactory.withQuorum(
+                    seen,
+                    health -> VerdictFactory.withData(
                             seen,
-                            health -> VerdictFactory.withData(
-                                    seen,
-                                    host,
-                                    data -> data.database()
-                                            .map(stored -> compareRevisions(stored.revision(), health))
-                                            .orElseGet(() -> Verdict.not("I cannot read the revision on " + host)))));
+                            host,
+                            data -> data.database().isPresent()
+                                    ? compareRevisions(data.database().get().revision(), health)
+                                    : Verdict.not("I cannot read the revision on " + host)));
         }
 
         private Verdict compareRevisions(long revision, ClusterHealth.Clear health) {

@@ -173,17 +173,18 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
-                    seen,
-                    health -> health.quorum().healthy() < atLeast
-                            ? Verdict.not(health.quorum().words())
-                            : switch (DataComparison.of(seen, health)) {
-                                case DataComparison.Equal equal -> Verdict.holds(equal.words());
-                                case DataComparison.Open(var why) -> Verdict.not(why);
-                                case DataComparison.Different different ->
-                                    Verdict.never(different.words() + ". End this run with `abort`. "
-                                            + VerdictFactory.dropFinalPeriod(different.instead()));
-                            });
+            return VerdictFactory.withQuorum(seen, health -> {
+                if (health.quorum().healthy() < atLeast) {
+                    return Verdict.not(health.quorum().words());
+                }
+                return switch (DataComparison.of(seen, health)) {
+                    case DataComparison.Equal equal -> Verdict.holds(equal.words());
+                    case DataComparison.Open(var why) -> Verdict.not(why);
+                    case DataComparison.Different different ->
+                        Verdict.never(different.words() + ". End this run with `abort`. "
+                                + VerdictFactory.dropFinalPeriod(different.instead()));
+                };
+            });
         }
     }
 
@@ -243,12 +244,12 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return new ClusterCheck.StandsAlone(member).on(seen) instanceof Verdict.Not not
-                    ? not
-                    : Verdict.holds("one member is up, and "
-                            + (seen.health() instanceof ClusterHealth.Clear health && health.isFull()
-                                    ? "its full database refuses writes"
-                                    : "a test write succeeded"));
+            if (new ClusterCheck.StandsAlone(member).on(seen) instanceof Verdict.Not not) {
+                return not;
+            }
+            var isFull = seen.health() instanceof ClusterHealth.Clear health && health.isFull();
+            return Verdict.holds("one member is up, and "
+                    + (isFull ? "its full database refuses writes" : "a test write succeeded"));
         }
     }
 

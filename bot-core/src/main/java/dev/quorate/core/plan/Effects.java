@@ -125,6 +125,11 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
         return ofUnitChange(host, new Change.None(), pace, new Lifecycle.Untouched(), needs);
     }
 
+    /// Like that, for a command that takes only a moment.
+    static Effects ofFileChange(Address host, Need... needs) {
+        return ofFileChange(host, Pace.PROMPT, needs);
+    }
+
     /// etcd reads its certificates at each handshake, so its process is left alone.
     static Effects ofCertificates(Action.OnCertificates action, Change quorum) {
         var folders = action.files().stream()
@@ -136,36 +141,23 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
 
     /// The effects of masking and stopping a unit.
     static Effects ofFence(Address host, Change quorum) {
-        return ofUnitChange(
-                host,
-                quorum,
-                Pace.PROMPT,
-                new Lifecycle.Stopped(),
-                new Probe.Directory(host, "/run/systemd/system.control"),
-                new Probe.Reload(host));
+        Need[] needs = {new Probe.Directory(host, "/run/systemd/system.control"), new Probe.Reload(host)};
+        return ofUnitChange(host, quorum, Pace.PROMPT, new Lifecycle.Stopped(), needs);
     }
 
     static Effects ofStart(Action.Starts start, Change quorum, Pace pace) {
-        return ofUnitChange(
-                start.host(),
-                quorum,
-                pace,
-                new Lifecycle.Started(start.unit(), start.peerUrl()),
-                new Need.Startable(start.host(), start.peerUrl()));
+        var started = new Lifecycle.Started(start.unit(), start.peerUrl());
+        return ofUnitChange(start.host(), quorum, pace, started, new Need.Startable(start.host(), start.peerUrl()));
     }
 
     /// The effects of changing what a boot starts. For a static pod that means moving its manifest.
     static Effects ofBootChange(Address host, String unit, Lifecycle ofPod) {
-        return Container.isKubelet(unit)
-                ? ofUnitChange(
-                        host,
-                        new Change.None(),
-                        Pace.PROMPT,
-                        ofPod,
-                        new Probe.Directory(host, folderOf(Container.MANIFEST)),
-                        new Probe.Directory(host, folderOf(Container.PARKED)))
-                : ofFileChange(
-                        host, Pace.PROMPT, new Probe.Directory(host, "/etc/systemd/system"), new Probe.Reload(host));
+        if (!Container.isKubelet(unit)) {
+            return ofFileChange(host, new Probe.Directory(host, "/etc/systemd/system"), new Probe.Reload(host));
+        }
+        var manifests = new Probe.Directory(host, folderOf(Container.MANIFEST));
+        var parked = new Probe.Directory(host, folderOf(Container.PARKED));
+        return ofUnitChange(host, new Change.None(), Pace.PROMPT, ofPod, manifests, parked);
     }
 
     static String folderOf(String path) {
@@ -215,13 +207,9 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     /// Whether it would start etcd on a host whose unit is in this state. A static pod needs both a running kubelet
     /// and its manifest, or a copy of that.
     public boolean startsEtcdOf(HostView.UnitFacts unit) {
-        return !unit.running()
-                && (etcd instanceof Lifecycle.HandedToKubelet
-                        ? unit.awaitsManifest()
-                        : runsUnit()
-                                && (!unit.isPod()
-                                        || unit.startsAtBoot()
-                                        || !unit.rivals().isEmpty()));
+        var hasManifest = !unit.isPod() || unit.startsAtBoot() || !unit.rivals().isEmpty();
+        var starts = etcd instanceof Lifecycle.HandedToKubelet ? unit.awaitsManifest() : runsUnit() && hasManifest;
+        return !unit.running() && starts;
     }
 
     /// Whether the endpoints have nothing new to report afterwards.

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The expected quorum at each step, if every step succeeds.
 public record Forecast(List<Row> rows) {
@@ -52,15 +53,18 @@ public record Forecast(List<Row> rows) {
                     .toList());
         }
         var stops = effects.stops() || effects.etcd() instanceof Effects.Lifecycle.LeftToKubelet;
-        return effects.host().filter(_ -> stops && !restores.isEmpty()).stream()
-                .flatMap(host -> now.seats().stream()
-                        .filter(seat -> seat.peerUrl().address().equals(host)
-                                || restores.stream()
-                                        .anyMatch(made -> made.host().equals(host)
-                                                && made.peerUrl().equals(seat.peerUrl()))))
-                .findFirst()
-                .map(seat -> now.after(new Change.Stop(seat.id())))
-                .orElseGet(() -> now.after(effects.quorum()));
+        if (stops && !restores.isEmpty() && effects.via() instanceof Effects.Via.Host(var host)) {
+            var restoredThere = restores.stream()
+                    .filter(made -> made.host().equals(host))
+                    .map(Action.RestoreData::peerUrl)
+                    .toList();
+            for (var seat : now.seats()) {
+                if (seat.peerUrl().address().equals(host) || restoredThere.contains(seat.peerUrl())) {
+                    return now.after(new Change.Stop(seat.id()));
+                }
+            }
+        }
+        return now.after(effects.quorum());
     }
 
     private static List<String> listCriticalVoters(Arithmetic before, Arithmetic after) {
@@ -94,10 +98,8 @@ public record Forecast(List<Row> rows) {
     public Optional<String> window() {
         var fragile =
                 rows.stream().filter(row -> !row.cannotBeSpared().isEmpty()).toList();
-        if (fragile.isEmpty()
-                || rows.stream()
-                        .allMatch(row ->
-                                row.during().equals(first()) && row.after().equals(first()))) {
+        var quorums = rows.stream().flatMap(row -> Stream.of(row.during(), row.after()));
+        if (fragile.isEmpty() || quorums.allMatch(first()::equals)) {
             return Optional.empty();
         }
         var who = fragile.stream()

@@ -125,12 +125,11 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(
-                    seen,
-                    host,
-                    unit -> listUnitFiles(unit).contains(new HostView.DropIn(path, sha256))
-                            ? Verdict.holds(path + " is on disk as planned")
-                            : Verdict.not(path + " is not on disk as planned"));
+            return VerdictFactory.withUnit(seen, host, unit -> {
+                return listUnitFiles(unit).contains(new HostView.DropIn(path, sha256))
+                        ? Verdict.holds(path + " is on disk as planned")
+                        : Verdict.not(path + " is not on disk as planned");
+            });
         }
     }
 
@@ -142,13 +141,11 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(
-                    seen,
-                    host,
-                    unit -> listUnitFiles(unit).stream()
-                                    .noneMatch(file -> file.path().equals(path))
-                            ? Verdict.holds(path + " is gone")
-                            : Verdict.not(path + " is still there"));
+            return VerdictFactory.withUnit(seen, host, unit -> {
+                var isThere =
+                        listUnitFiles(unit).stream().map(HostView.DropIn::path).anyMatch(path::equals);
+                return isThere ? Verdict.not(path + " is still there") : Verdict.holds(path + " is gone");
+            });
         }
     }
 
@@ -263,11 +260,10 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(
-                    seen,
-                    host,
-                    found -> VerdictFactory.holdsIf(
-                            found.startsAtBoot() == enabled, unit + " is " + found.enablement()));
+            return VerdictFactory.withUnit(seen, host, found -> {
+                var state = unit + " is " + found.enablement();
+                return VerdictFactory.holdsIf(found.startsAtBoot() == enabled, state);
+            });
         }
     }
 

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Url;
 
-/// What must be true for an action to succeed. A Probe is a need that one host can answer as it stands; [Trial]
+/// A precondition of an action. A Probe is a need that one host can answer as it stands; [Trial]
 /// turns the others into probes, or answers them from an observation.
 public sealed interface Need
         permits Probe,

@@ -8,11 +8,13 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -122,36 +124,31 @@ public final class PeerPaths {
 
     /// Returns each port whose blocking stands in the way, with all who cannot reach it.
     public List<BlockedPort> blocked(Map<Probe, Probe.Result> results) {
-        return links.stream()
-                .filter(link -> link.bothWays()
-                        || link.paths().stream()
-                                .allMatch(direction ->
-                                        direction.explainBlock(results).isPresent()))
+        Predicate<Direction> isBlocked =
+                direction -> direction.explainBlock(results).isPresent();
+        var byPort = links.stream()
+                .filter(link -> link.bothWays() || link.paths().stream().allMatch(isBlocked))
                 .flatMap(link -> link.paths().stream())
-                .filter(direction -> direction.explainBlock(results).isPresent())
+                .filter(isBlocked)
                 .collect(Collectors.groupingBy(
-                        direction -> direction.to().url(), LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(paths -> new BlockedPort(
-                        paths.getFirst().to().url(),
-                        paths.stream()
-                                .map(direction -> direction.from().url().address())
-                                .toList(),
-                        paths.getFirst().explainBlock(results).orElseThrow()))
-                .toList();
+                        direction -> direction.to().url(), LinkedHashMap::new, Collectors.toList()));
+        var blocked = new ArrayList<BlockedPort>();
+        byPort.forEach((port, paths) -> {
+            var from = paths.stream().map(direction -> direction.from().url().address());
+            var why = paths.getFirst().explainBlock(results).orElseThrow();
+            blocked.add(new BlockedPort(port, from.toList(), why));
+        });
+        return List.copyOf(blocked);
     }
 
     /// Names what was tried, if anything.
     Optional<String> describeTried(Map<Probe, Probe.Result> results) {
-        return paths().anyMatch(direction -> direction.wasTried(results))
-                ? Optional.of(
-                        describeUntried(results).isEmpty()
-                                        && paths().allMatch(direction ->
-                                                direction.explainBlock(results).isEmpty())
-                                ? "the peer port in both directions"
-                                : "the peer port")
-                : Optional.empty();
+        if (paths().noneMatch(direction -> direction.wasTried(results))) {
+            return Optional.empty();
+        }
+        var areAllOpen = paths().allMatch(path ->
+                path.wasTried(results) && path.explainBlock(results).isEmpty());
+        return Optional.of(areAllOpen ? "the peer port in both directions" : "the peer port");
     }
 
     Optional<String> describeUntried(Map<Probe, Probe.Result> results) {

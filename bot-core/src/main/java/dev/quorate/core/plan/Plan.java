@@ -141,12 +141,12 @@ public record Plan(
     /// Returns the host from whose own data a recovery continues: it starts alone, or its database is restored.
     public Optional<Address> survivor() {
         return steps.stream()
-                .filter(step -> step.effects().quorum() instanceof Change.StandAlone
-                        || step.action()
-                                .as(Action.RestoreData.class)
+                .map(Step::action)
+                .filter(action -> action.change() instanceof Change.StandAlone
+                        || action.as(Action.RestoreData.class)
                                 .flatMap(Action.RestoreData::fromAside)
                                 .isPresent())
-                .flatMap(step -> step.effects().host().stream())
+                .flatMap(action -> action.effects().host().stream())
                 .findFirst();
     }
 

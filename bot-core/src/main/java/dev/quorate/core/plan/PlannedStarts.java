@@ -85,17 +85,13 @@ public record PlannedStarts(Plan plan) {
         var voters = kind == Kind.RESTORED
                 ? plan.founders().size()
                 : members.quorum().voters();
+        var cluster = Optional.of(plan.clusterId());
+        var givenUp = findGivenUpHosts(done, kind);
+        var backup = findDataCopy(done, host).filter(_ -> kind == Kind.ALONE);
+        var approved = new StartRequest.ApprovedVersion(
+                Version.parse(plan.versions()), plan.typedRemarks().has(Remark.Kind.UNKNOWN_VERSION));
         return new StartRequest(
-                host,
-                kind,
-                Optional.of(plan.clusterId()),
-                voters,
-                findGivenUpHosts(done, kind),
-                findAcceptedQuota(done),
-                findDataCopy(done, host).filter(_ -> kind == Kind.ALONE),
-                pending,
-                new StartRequest.ApprovedVersion(
-                        Version.parse(plan.versions()), plan.typedRemarks().has(Remark.Kind.UNKNOWN_VERSION)));
+                host, kind, cluster, voters, givenUp, findAcceptedQuota(done), backup, pending, approved);
     }
 
     private Kind classifyStart(int number, Action action, Arithmetic members) {
@@ -121,15 +117,16 @@ public record PlannedStarts(Plan plan) {
                         && empty.equals(host)
                         && plan.step(at).effects().starts().isPresent())
                 .max();
-        return first.isPresent()
-                && (first.getAsInt() == number
-                        || plan.steps().stream()
-                                .skip(number - 1L)
-                                .anyMatch(step -> step.effects().quorum() instanceof Change.Promote(var url)
-                                        && plan.step(first.getAsInt())
-                                                .effects()
-                                                .quorum()
-                                                .equals(new Change.Start(url))));
+        if (first.isEmpty()) {
+            return false;
+        }
+        var firstStart = plan.step(first.getAsInt()).effects().quorum();
+        var changes = plan.steps().stream()
+                .skip(number - 1L)
+                .map(step -> step.action().change());
+        return first.getAsInt() == number
+                || changes.anyMatch(change ->
+                        change instanceof Change.Promote(var url) && firstStart.equals(new Change.Start(url)));
     }
 
     /// A lone start gives up the old data of all others, until each has joined again. The plan that stops a majority

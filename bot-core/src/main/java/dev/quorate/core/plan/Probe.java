@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
 import java.util.List;
 
-/// A need that is tried on one host. Trying it writes nothing.
+/// A preflight check on one host. It writes nothing.
 public sealed interface Probe extends Need {
     Address host();
 

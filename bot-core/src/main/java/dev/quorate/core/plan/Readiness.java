@@ -43,12 +43,11 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
 
     /// Returns the plan with one line on what was tried, or a refusal if it could not finish.
     public Planned decide(Plan plan) {
-        return isReady()
-                ? plan.withMoreRemarks(toRemark().stream().toList())
-                : new Refusal(
-                        "I did not plan to " + plan.title() + ", because it could not finish.",
-                        causes(),
-                        Remedy.beforeAskingAgain(cures()));
+        if (isReady()) {
+            return plan.withMoreRemarks(toRemark().stream().toList());
+        }
+        var what = "I did not plan to " + plan.title() + ", because it could not finish.";
+        return new Refusal(what, causes(), Remedy.beforeAskingAgain(cures()));
     }
 
     private Optional<Remark> toRemark() {

@@ -114,10 +114,8 @@ public sealed interface RecoveryCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             var committed = new DataCheck.LogCommitted(host).on(seen);
-            var isReproducible = seen.data(host)
-                    .flatMap(HostView.DataDirectory::database)
-                    .filter(DatabaseEnd::reproducible)
-                    .isPresent();
+            var isReproducible =
+                    seen.database(host).filter(DatabaseEnd::reproducible).isPresent();
             return committed instanceof Verdict.Not || isReproducible
                     ? committed
                     : Verdict.never("the database on " + host + " may now hold changes that its log lacks, and new"
@@ -191,14 +189,15 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return settings.on(seen) instanceof Verdict.Not not
-                    ? not
-                    : VerdictFactory.withUnit(
-                            seen,
-                            settings.host(),
-                            unit -> unit.stopped()
-                                    ? Verdict.not(unit.name() + " is " + unit.activeState())
-                                    : Verdict.holds(unit.name() + " is started with its usual settings"));
+            if (settings.on(seen) instanceof Verdict.Not not) {
+                return not;
+            }
+            return VerdictFactory.withUnit(
+                    seen,
+                    settings.host(),
+                    unit -> unit.stopped()
+                            ? Verdict.not(unit.name() + " is " + unit.activeState())
+                            : Verdict.holds(unit.name() + " is started with its usual settings"));
         }
     }
 
@@ -275,8 +274,7 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            var votes = seen.data(host)
-                    .flatMap(HostView.DataDirectory::database)
+            var votes = seen.database(host)
                     .filter(stored -> !stored.learners().contains(member))
                     .isPresent();
             return votes

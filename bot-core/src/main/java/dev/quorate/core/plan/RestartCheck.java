@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -120,13 +121,12 @@ public sealed interface RestartCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(
-                    seen,
-                    host,
-                    _ -> findMissingUnits(seen).isEmpty()
-                            ? Verdict.holds(words())
-                            : Verdict.not("systemd does not run " + String.join(", ", findMissingUnits(seen)) + " on "
-                                    + host));
+            return VerdictFactory.withUnit(seen, host, _ -> {
+                var missing = findMissingUnits(seen);
+                return missing.isEmpty()
+                        ? Verdict.holds(words())
+                        : Verdict.not("systemd does not run " + String.join(", ", missing) + " on " + host);
+            });
         }
 
         List<String> units() {
@@ -134,20 +134,17 @@ public sealed interface RestartCheck extends Check {
         }
 
         public List<String> findMissingUnits(ClusterState seen) {
+            var found = DependentUnits.findOnHost(host, seen);
+            Predicate<DependentUnits.Unit> isBack =
+                    unit -> starting.contains(unit.name()) ? unit.isUp() : unit.state() == DependentUnits.State.RUNNING;
             return units().stream()
-                    .filter(name -> DependentUnits.findOnHost(host, seen)
-                            .findUnit(name)
-                            .filter(unit -> starting.contains(name)
-                                    ? unit.isUp()
-                                    : unit.state() == DependentUnits.State.RUNNING)
-                            .isEmpty())
+                    .filter(name -> found.findUnit(name).filter(isBack).isEmpty())
                     .toList();
         }
     }
 
     private static String describeDownVoters(ClusterHealth.Clear health) {
-        return health.voters().stream()
-                .filter(voter -> !health.healthy(voter))
+        return health.downVoters().stream()
                 .map(voter -> voter.where() + " is down")
                 .collect(Collectors.joining(", and "));
     }

@@ -39,11 +39,8 @@ final class StoredRemarkParser {
         for (var form : FORMS) {
             var found = form.start().matcher(text);
             if (found.lookingAt()) {
-                return new Remark(
-                        form.kind(),
-                        found.group(1),
-                        text.substring(found.end(1)),
-                        found.groupCount() > 1 ? Optional.of(found.group(2)) : Optional.empty());
+                Optional<String> host = found.groupCount() > 1 ? Optional.of(found.group(2)) : Optional.empty();
+                return new Remark(form.kind(), found.group(1), text.substring(found.end(1)), host);
             }
         }
         return new Remark(Kind.NOTE, "", text, Optional.empty());

@@ -5,9 +5,12 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Readiness.Obstacle;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,22 +33,16 @@ public final class Trial {
     public Trial(Plan plan, int first, ClusterState seen) {
         this.plan = plan;
         this.seen = seen;
-        remaining = plan.steps().stream()
-                .skip(first - 1L)
-                .map(step -> step.effects())
-                .toList();
+        remaining = plan.steps().stream().skip(first - 1L).map(Step::effects).toList();
         needs = remaining.stream()
                 .flatMap(effects -> effects.needs().stream())
                 .distinct()
                 .toList();
         starts = needsOfType(Need.Startable.class).toList();
-        paths = PeerPaths.of(
-                starts,
-                needsOfType(Need.Newcomer.class).map(Need.Newcomer::peerUrl).collect(Collectors.toSet()),
-                plan.actionsOfType(Action.UpdatePeerUrl.class)
-                        .collect(Collectors.toMap(
-                                Action.UpdatePeerUrl::member, Action.UpdatePeerUrl::peerUrl, (_, later) -> later)),
-                seen);
+        var newcomers = needsOfType(Need.Newcomer.class).map(Need.Newcomer::peerUrl);
+        var moving = new HashMap<MemberId, Url>();
+        plan.actionsOfType(Action.UpdatePeerUrl.class).forEach(update -> moving.put(update.member(), update.peerUrl()));
+        paths = PeerPaths.of(starts, newcomers.collect(Collectors.toSet()), moving, seen);
     }
 
     private <T extends Need> Stream<T> needsOfType(Class<T> kind) {
@@ -72,35 +69,33 @@ public final class Trial {
     /// its checksum. A probe without a result counts for nothing.
     public Readiness judge(
             Map<Probe, Probe.Result> results, Optional<Probe.Result> rights, Optional<Snapshot> damaged) {
-        var obstacles = new ArrayList<Readiness.Obstacle>();
+        var obstacles = new ArrayList<Obstacle>();
         var tried = new ArrayList<String>();
         var untried = new ArrayList<String>();
         if (rights.orElse(null) instanceof Probe.Result.Unmet(var why)) {
-            obstacles.add(new Readiness.Obstacle(
+            obstacles.add(new Obstacle(
                     "etcd does not let me change its members: " + why + ".",
                     "Give my user or my certificate etcd's role `root`, or correct `auth` in my configuration."));
         }
-        damaged.ifPresent(snapshot -> obstacles.add(new Readiness.Obstacle(
+        damaged.ifPresent(snapshot -> obstacles.add(new Obstacle(
                 "The snapshot " + snapshot.path() + " is damaged: it does not match its checksum.",
                 "Put a good copy of that file back, or name an older snapshot.")));
-        probesOfSteps()
-                .distinct()
-                .forEach(probe -> Optional.ofNullable(results.get(probe)).ifPresent(result -> {
-                    switch (result) {
-                        case Probe.Result.Met _, Probe.Result.Reset _ -> tried.add(ProbeText.describeKind(probe));
-                        // `why` is the host's own clause, which names the file.
-                        case Probe.Result.Unmet(var why) ->
-                            obstacles.add(new Readiness.Obstacle(
-                                    "On " + probe.host() + ", " + why + ".", ProbeText.describeCure(probe)));
-                        case Probe.Result.Untried(var why) ->
-                            untried.add("I could not try " + ProbeText.describeKind(probe) + " on " + probe.host()
-                                    + ": " + why + ".");
-                        case Probe.Result.Unreached(var why) ->
-                            obstacles.add(new Readiness.Obstacle(
-                                    "I cannot run commands on " + probe.host() + ": " + why + ".",
-                                    "Make SSH and sudo work on " + probe.host() + "."));
-                    }
-                }));
+        for (var probe : probesOfSteps().distinct().toList()) {
+            var host = probe.host();
+            switch (results.get(probe)) {
+                case null -> {}
+                case Probe.Result.Met _, Probe.Result.Reset _ -> tried.add(ProbeText.describeKind(probe));
+                // `why` is the host's own clause, which names the file.
+                case Probe.Result.Unmet(var why) ->
+                    obstacles.add(new Obstacle("On " + host + ", " + why + ".", ProbeText.describeCure(probe)));
+                case Probe.Result.Untried(var why) ->
+                    untried.add("I could not try " + ProbeText.describeKind(probe) + " on " + host + ": " + why + ".");
+                case Probe.Result.Unreached(var why) ->
+                    obstacles.add(new Obstacle(
+                            "I cannot run commands on " + host + ": " + why + ".",
+                            "Make SSH and sudo work on " + host + "."));
+            }
+        }
         needs.forEach(need -> checkInObservation(need).ifPresent(obstacles::add));
         if (!results.isEmpty()) {
             tried.sort(null);
@@ -111,8 +106,7 @@ public final class Trial {
                     tried.add("my rights in etcd");
                 }
             });
-            paths.blocked(results)
-                    .forEach(port -> obstacles.add(new Readiness.Obstacle(port.words(), "Check " + port.cure())));
+            paths.blocked(results).forEach(port -> obstacles.add(new Obstacle(port.words(), "Check " + port.cure())));
             paths.describeTried(results).ifPresent(tried::add);
             paths.describeUntried(results).ifPresent(untried::add);
         }
@@ -145,12 +139,8 @@ public final class Trial {
 
     /// What answers now says nothing about the size of data that a disaster plan brings back.
     private long databaseBytes() {
-        return plan.risk() == Risk.DISASTER
-                ? 0
-                : seen.answered().stream()
-                        .mapToLong(view -> view.status().dbBytes())
-                        .max()
-                        .orElse(0);
+        var sizes = seen.answered().stream().mapToLong(view -> view.status().dbBytes());
+        return plan.risk() == Risk.DISASTER ? 0 : sizes.max().orElse(0);
     }
 
     private Optional<Snapshot> findSnapshot(String path) {
@@ -159,16 +149,16 @@ public final class Trial {
                 .findFirst();
     }
 
-    private Optional<Readiness.Obstacle> checkInObservation(Need need) {
+    private Optional<Obstacle> checkInObservation(Need need) {
         return switch (need) {
             case Need.NoAlarm(var kind)
             when isBlockedByAlarm(kind) ->
-                Optional.of(new Readiness.Obstacle(
+                Optional.of(new Obstacle(
                         "The cluster has a " + kind + " alarm, so it refuses writes.",
                         "Ask `health` for the cause and the cure."));
             case Need.SnapshotFile(_, var path)
             when findSnapshot(path).isEmpty() ->
-                Optional.of(new Readiness.Obstacle(
+                Optional.of(new Obstacle(
                         "The snapshot " + path + " is gone or has changed.",
                         "Put the file back, or choose another snapshot."));
             case Need.NoAlarm _,
