@@ -61,12 +61,10 @@ public final class HttpListener implements AutoCloseable {
             InetSocketAddress at, Supplier<AllowedHostNames> names, Supplier<Routes> routes, Limits limits)
             throws IOException {
         var isLocal = at.getAddress().isLoopbackAddress();
-        var listener = new HttpListener(
-                at,
-                limits,
-                call -> isLocal && !names.get().allows(call.host())
-                        ? AllowedHostNames.refusal()
-                        : routes.get().dispatch(call));
+        Routes.Handler answer = call -> isLocal && !names.get().allows(call.host())
+                ? AllowedHostNames.refusal()
+                : routes.get().dispatch(call);
+        var listener = new HttpListener(at, limits, answer);
         try {
             listener.server.start();
             return listener;

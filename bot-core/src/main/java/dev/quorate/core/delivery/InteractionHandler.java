@@ -20,17 +20,13 @@ public record InteractionHandler<M>(
 
     @Override
     public void handle(IncomingMessage incoming) {
-        if (incoming.delivery()
-                .filter(id -> id.matches("(click|cmd|view|form)/.*"))
-                .isEmpty()) {
+        if (!incoming.delivery().orElse("").matches("(click|cmd|view|form)/.*")) {
             handler.handle(incoming);
             return;
         }
         try {
-            Thread.ofVirtual()
-                    .name("keeping")
-                    .start(() -> handleBlocking(incoming))
-                    .join(TIMEOUT);
+            var keeping = Thread.ofVirtual().name("keeping").start(() -> handleBlocking(incoming));
+            keeping.join(TIMEOUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

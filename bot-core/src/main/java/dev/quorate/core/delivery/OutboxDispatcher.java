@@ -43,8 +43,8 @@ final class OutboxDispatcher<M> {
                 sorted = entry.number();
             }
         }
-        context.journal().openRuns().forEach(this::restoreOpenCard);
-        context.journal().runs().stream().limit(RECENT).forEach(this::restoreOwedPicture);
+        context.auditRecord().openRuns().forEach(this::restoreOpenCard);
+        context.auditRecord().runs().stream().limit(RECENT).forEach(this::restoreOwedPicture);
         senders.values().forEach(begun);
     }
 
@@ -86,10 +86,8 @@ final class OutboxDispatcher<M> {
     }
 
     private void restoreOwedPicture(RunId run) {
-        if (context.outbox()
-                .metadata(context.dialect().chat(), PictureSender.metadataKey(run))
-                .filter(PictureSender.OWED::equals)
-                .isPresent()) {
+        var picture = context.outbox().metadata(context.dialect().chat(), PictureSender.metadataKey(run));
+        if (picture.equals(Optional.of(PictureSender.OWED))) {
             senderOfRun(loadProgress(run)).ifPresent(sender -> sender.queuePicture(run));
         }
     }
@@ -100,6 +98,6 @@ final class OutboxDispatcher<M> {
     }
 
     private RunProgress loadProgress(RunId run) {
-        return RunProgress.of(context.journal().entries(run));
+        return RunProgress.of(context.auditRecord().entries(run));
     }
 }

@@ -17,9 +17,9 @@ record SecretLinkSender<M>(ChatClient<M> client, ChatRenderer<M> rendering, Chat
 
     /// Returns what is left to tell at the place.
     Optional<Notice> send(Place place, String words, MessageLayout.Link link) {
-        var commandOrigin = dialect.originOf(place).orElseThrow();
-        return switch (client.sendSecret(
-                place.channel(), commandOrigin.user(), commandOrigin.cardIn(), rendering.renderText(words, link))) {
+        var origin = dialect.originOf(place).orElseThrow();
+        var message = rendering.renderText(words, link);
+        return switch (client.sendSecret(place.channel(), origin.user(), origin.cardIn(), message)) {
             case Result.Done<ChatClient.SecretDelivery>(var where) ->
                 switch (where) {
                     case IN_THE_CHANNEL -> Optional.empty();

@@ -48,19 +48,16 @@ final class ExplainingTrust extends X509ExtendedTrustManager {
             if (reason == CertPathValidatorException.BasicReason.EXPIRED
                     || reason == CertPathValidatorException.BasicReason.NOT_YET_VALID) {
                 var which = chain[Math.clamp(((CertPathValidatorException) cause).getIndex(), 0, chain.length - 1)];
-                return new CertificateRefused(
-                        "its certificate is valid only from "
-                                + which.getNotBefore().toInstant() + " to "
-                                + which.getNotAfter().toInstant(),
-                        "have it renewed, or correct this machine's clock",
-                        refusal);
+                var from = which.getNotBefore().toInstant();
+                var to = which.getNotAfter().toInstant();
+                var why = "its certificate is valid only from " + from + " to " + to;
+                return new CertificateRefused(why, "have it renewed, or correct this machine's clock", refusal);
             }
             if (cause instanceof CertPathBuilderException) {
+                var issuer = chain[chain.length - 1].getIssuerX500Principal().getName();
                 return new CertificateRefused(
-                        "its certificate is signed by \""
-                                + sanitize(chain[chain.length - 1]
-                                        .getIssuerX500Principal()
-                                        .getName()) + "\", an authority that this machine does not trust",
+                        "its certificate is signed by \"" + sanitize(issuer)
+                                + "\", an authority that this machine does not trust",
                         "if that is your company's authority, get its certificate from your administrators and name it"
                                 + " as ca-file",
                         refusal);

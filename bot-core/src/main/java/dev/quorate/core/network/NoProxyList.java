@@ -26,10 +26,10 @@ record NoProxyList(List<String> entries) {
     private static boolean matches(String entry, Destination target) {
         var range = RANGE.matcher(entry);
         if (range.matches()) {
-            return parseAddress(range.group(1))
-                    .flatMap(network -> parseAddress(target.host())
-                            .filter(host -> isInSubnet(host, network, Integer.parseInt(range.group(2)))))
-                    .isPresent();
+            var network = parseAddress(range.group(1));
+            var host = parseAddress(target.host());
+            var bits = Integer.parseInt(range.group(2));
+            return network.isPresent() && host.isPresent() && isInSubnet(host.get(), network.get(), bits);
         }
         var withPort = WITH_PORT.matcher(entry);
         return withPort.matches()

@@ -35,24 +35,18 @@ record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
     }
 
     private int send(Socket socket, String request) throws ConnectionBlocked {
+        var login = proxy.authorization().map(value -> "Proxy-Authorization: " + value + "\r\n");
+        var text = request + " HTTP/1.1\r\nHost: " + target + "\r\n" + login.orElse("") + "\r\n";
         String head;
         try {
             socket.connect(new InetSocketAddress(proxy.host(), proxy.port()), Math.toIntExact(within.toMillis()));
-            socket.getOutputStream()
-                    .write((request + " HTTP/1.1\r\nHost: " + target + "\r\n"
-                                    + proxy.authorization()
-                                            .map(login -> "Proxy-Authorization: " + login + "\r\n")
-                                            .orElse("")
-                                    + "\r\n")
-                            .getBytes(StandardCharsets.UTF_8));
+            socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
             head = readHead(socket);
         } catch (IOException e) {
-            throw new ConnectionBlocked(
-                    proxy
-                            + (e instanceof UnknownHostException
-                                    ? " is not known to DNS"
-                                    : " does not answer (" + e.getMessage() + ")"),
-                    "check that the proxy runs, or correct " + proxy.setting());
+            var why = e instanceof UnknownHostException
+                    ? " is not known to DNS"
+                    : " does not answer (" + e.getMessage() + ")";
+            throw new ConnectionBlocked(proxy + why, "check that the proxy runs, or correct " + proxy.setting());
         }
         var line = STATUS.matcher(head);
         if (!line.lookingAt()) {

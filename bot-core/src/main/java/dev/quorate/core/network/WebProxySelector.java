@@ -31,12 +31,10 @@ final class WebProxySelector extends ProxySelector {
     }
 
     static WebProxySelector of(Map<String, String> environment) throws ConnectionBlocked {
+        var noProxy = readVariable(environment, "NO_PROXY").map(Map.Entry::getValue);
+        var exempt = NoProxyList.parse(noProxy.orElse(""));
         return new WebProxySelector(
-                readProxy(environment, "HTTPS_PROXY"),
-                readProxy(environment, "HTTP_PROXY"),
-                NoProxyList.parse(readVariable(environment, "NO_PROXY")
-                        .map(Map.Entry::getValue)
-                        .orElse("")));
+                readProxy(environment, "HTTPS_PROXY"), readProxy(environment, "HTTP_PROXY"), exempt);
     }
 
     private static Optional<WebProxy> readProxy(Map<String, String> environment, String name) throws ConnectionBlocked {

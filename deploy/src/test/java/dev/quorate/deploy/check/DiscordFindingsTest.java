@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,8 +101,12 @@ final class DiscordFindingsTest {
 
     @Test
     void the_link_of_the_manual_asks_for_what_is_needed_and_no_more() throws IOException {
+        var mask = Stream.of(DiscordPermissions.needed(), DiscordPermissions.forThreads())
+                .flatMap(permissions -> permissions.keySet().stream())
+                .mapToLong(permission -> permission.getRawValue())
+                .sum();
         assertThat(Files.readString(Path.of("../docs/start/discord.md")))
-                .contains("scope=bot+applications.commands&permissions=" + DiscordPermissions.toBitMask() + "\n");
+                .contains("scope=bot+applications.commands&permissions=" + mask + "\n");
     }
 
     private List<String> lines() {

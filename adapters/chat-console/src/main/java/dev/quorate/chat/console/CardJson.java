@@ -24,16 +24,9 @@ record CardJson(Card card, NoticeJson line) {
     /// Returns only the plan. A preview has no run and needs no approval, so the request's fields are null.
     ObjectNode toPreviewJson(String text) {
         var digest = card.request().plan().digest().hex();
-        return addPlanFields(line.commonFields(
-                        "plan",
-                        digest,
-                        "",
-                        0,
-                        "",
-                        CardView.unabridged(card).asPreview().toPlainText() + "\n\n" + text))
-                .with("expires", "")
-                .with("needs", "")
-                .node();
+        var preview = CardView.unabridged(card).asPreview().toPlainText() + "\n\n" + text;
+        var fields = addPlanFields(line.commonFields("plan", digest, "", 0, "", preview));
+        return fields.with("expires", "").with("needs", "").node();
     }
 
     /// The card ends with what to type, because a terminal has no buttons.
@@ -44,14 +37,10 @@ record CardJson(Card card, NoticeJson line) {
                 ? "Say: " + ApprovalDecision.approveCommand(card.request(), card.votes()) + " | deny " + brief
                         + " because ... | withdraw " + brief
                 : CardButtons.asTypedCommands(card).toPlainText();
-        return (CardView.unabridged(card).toPlainText() + "\n\nplan " + brief
-                        + " was made from the cluster as it was at "
-                        + Utc.clock(plan.observedAt()) + ".\n"
-                        + line.page()
-                                .map(page ->
-                                        "Its page: " + page.linkTo(card.run()).url() + "\n")
-                                .orElse("") + choices)
-                .stripTrailing();
+        var made = "plan " + brief + " was made from the cluster as it was at " + Utc.clock(plan.observedAt()) + ".\n";
+        var link =
+                line.page().map(page -> "Its page: " + page.linkTo(card.run()).url() + "\n");
+        return (CardView.unabridged(card).toPlainText() + "\n\n" + made + link.orElse("") + choices).stripTrailing();
     }
 
     private JsonBuilder addPlanFields(JsonBuilder jsonBuilder) {
@@ -146,17 +135,15 @@ record CardJson(Card card, NoticeJson line) {
     }
 
     private static ObjectNode voteJson(Vote vote) {
-        return switch (vote) {
-            case Vote.Yes yes ->
-                voteFields(yes, true).with("reason", yes.reason().orElse("")).node();
-            case Vote.No no -> voteFields(no, false).with("reason", no.reason()).node();
+        var reason = switch (vote) {
+            case Vote.Yes yes -> yes.reason().orElse("");
+            case Vote.No no -> no.reason();
         };
-    }
-
-    private static JsonBuilder voteFields(Vote vote, boolean yes) {
         return new JsonBuilder(ConsoleProtocol.newObject())
                 .with("person", vote.person())
-                .with("yes", yes)
-                .with("at", vote.at().toString());
+                .with("yes", vote instanceof Vote.Yes)
+                .with("at", vote.at().toString())
+                .with("reason", reason)
+                .node();
     }
 }

@@ -105,10 +105,8 @@ final class ClientConnection {
         } else if (hello.as().isPresent() && !server.mayImpersonate(peer)) {
             sendError(impersonationRefusal());
         } else {
-            var taken = new Membership(
-                    name.get(),
-                    server.room(name.get()),
-                    hello.as().filter(as -> !as.isBlank()).map(server::loginOf).orElse(peer.user()));
+            var as = hello.as().filter(person -> !person.isBlank()).map(server::loginOf);
+            var taken = new Membership(name.get(), server.room(name.get()), as.orElse(peer.user()));
             membership = taken;
             taken.room().join(sendQueue, server.welcomeLine(taken.name(), displayName(taken)), hello.after());
         }

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 
 /// The socket's protocol: one JSON object per line, in UTF-8, of bounded length.
 ///
-/// - from a client: `{room?, as?, after?}` first, then `{say}` and `{complete}`; see Request
+/// - from a client: `{room?, as?, after?}` first, then `{say}` and `{complete}`; see ClientRequest
 /// - from the bot: `{welcome: {room, who, boot}}`, `{heard: THREAD}` for each `say`, `{candidates: [...]}`, and
 ///   everything else with a `kind`; see NoticeJson. `heard` names the thread for replies, but does not promise one
 public final class ConsoleProtocol {

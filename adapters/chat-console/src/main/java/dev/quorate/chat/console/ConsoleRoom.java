@@ -49,10 +49,12 @@ final class ConsoleRoom {
 
     synchronized void postNotice(Place place, Notice notice, Instant at) {
         var json = new NoticeJson(at, place, page);
-        var card = notice instanceof Notice.CardShown(var shownCard) ? Optional.of(shownCard) : Optional.<Card>empty();
-        var first = card.map(Card::run).filter(this::markShown).isPresent();
-        json.render(notice, first).forEach(this::broadcast);
-        card.ifPresent(now -> trackOpenCard(now, new CardJson(now, json)));
+        if (notice instanceof Notice.CardShown(var card)) {
+            json.render(notice, markShown(card.run())).forEach(this::broadcast);
+            trackOpenCard(card, new CardJson(card, json));
+        } else {
+            json.render(notice, false).forEach(this::broadcast);
+        }
     }
 
     /// Relays a client's message to the other clients. It is not kept: what matters comes back as a notice.

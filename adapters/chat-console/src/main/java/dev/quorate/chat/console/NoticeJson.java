@@ -43,7 +43,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
                 List.of(FindingsJson.add(reportJson(run, report), report));
             case Notice.Incident incident -> List.of(incidentJson(incident));
             case Notice.Answered(var text, _) ->
-                List.of(commonFields("answer", "", "", 0, "", text).node());
+                List.of(textFields("answer", text).node());
             case Notice.Offered(var text, _) -> render(new Notice.Answered(text), first);
             case Notice.Abridged(var whole, var brief) ->
                 render(whole, first).stream()
@@ -58,18 +58,21 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
     }
 
     ObjectNode errorJson(String text) {
-        return commonFields("error", "", "", 0, "", text).node();
+        return textFields("error", text).node();
+    }
+
+    /// Returns the common fields of a line that belongs to no run.
+    JsonBuilder textFields(String kind, String text) {
+        return commonFields(kind, "", "", 0, "", text);
     }
 
     private ObjectNode refusalJson(Notice.Refused refused) {
         var refusal = refused.refusal();
-        return FindingsJson.add(
-                commonFields("refusal", "", "", 0, "", refusal.text())
-                        .with("what", refusal.what())
-                        .with("why", refusal.why())
-                        .with("instead", refusal.instead())
-                        .node(),
-                refused.findings());
+        var fields = textFields("refusal", refusal.text())
+                .with("what", refusal.what())
+                .with("why", refusal.why())
+                .with("instead", refusal.instead());
+        return FindingsJson.add(fields.node(), refused.findings());
     }
 
     /// A terminal cannot edit, so a change is its first line only.
@@ -81,13 +84,8 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
         var link = page.filter(_ -> begins)
                 .map(address -> "\nIts page: " + address.linkTo(incident).url())
                 .orElse("");
-        var line = commonFields(
-                        "incident",
-                        "",
-                        "",
-                        0,
-                        incident.stage().name().toLowerCase(Locale.ROOT),
-                        report.text() + calling + link)
+        var stage = incident.stage().name().toLowerCase(Locale.ROOT);
+        var line = commonFields("incident", "", "", 0, stage, report.text() + calling + link)
                 .with("incident", incident.id())
                 .with("cluster", incident.cluster())
                 .node();
@@ -115,14 +113,9 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
     }
 
     private List<ObjectNode> journalJson(Notice.HostLines output) {
+        var step = output.mark().step();
         return output.lines().stream()
-                .map(line -> ofRun(
-                                "journal",
-                                output.plan(),
-                                output.run(),
-                                output.mark().step(),
-                                "",
-                                line)
+                .map(line -> ofRun("journal", output.plan(), output.run(), step, "", line)
                         .with("host", output.host().value())
                         .with("unit", output.unit())
                         .node())

@@ -113,25 +113,24 @@ final class ServerState {
     }
 
     ObjectNode relayedLine(Place place, String who, String text) {
-        return new NoticeJson(clock.now(), place)
-                .commonFields("said", "", "", 0, "", text)
-                .with("who", who)
-                .node();
+        return jsonAt(place).textFields("said", text).with("who", who).node();
     }
 
     String answerLine(Place place, String text) {
-        return ConsoleProtocol.toLine(new NoticeJson(clock.now(), place)
-                .commonFields("answer", "", "", 0, "", text)
-                .node());
+        return ConsoleProtocol.toLine(jsonAt(place).textFields("answer", text).node());
     }
 
     String errorLine(String text) {
-        return ConsoleProtocol.toLine(new NoticeJson(clock.now(), new Place("", "")).errorJson(text));
+        return ConsoleProtocol.toLine(jsonAt(new Place("", "")).errorJson(text));
     }
 
     String internalErrorLine(Place place) {
-        return ConsoleProtocol.toLine(new NoticeJson(clock.now(), place)
+        return ConsoleProtocol.toLine(jsonAt(place)
                 .errorJson("That was not taken because of a fault of mine, and nothing was done. The bot's log has the"
                         + " trace; ask `status` and say it again."));
+    }
+
+    private NoticeJson jsonAt(Place place) {
+        return new NoticeJson(clock.now(), place);
     }
 }

@@ -44,10 +44,8 @@ final class SocketFile {
             removeStaleSocket(socket);
             return bind(socket);
         } catch (IOException e) {
-            throw new CannotListen(
-                    "I cannot open a socket at " + socket
-                            + "; see that its directory exists and that I may write there.",
-                    e);
+            var advice = "see that its directory exists and that I may write there.";
+            throw new CannotListen("I cannot open a socket at " + socket + "; " + advice, e);
         }
     }
 

@@ -34,14 +34,11 @@ public record SocketPeer(String user, boolean root, Optional<String> login) {
 
     /// Returns this peer with the original login of the process at the other end, if that is known.
     SocketPeer withLoginOf(OptionalLong process) {
-        return process.isEmpty()
-                ? this
-                : new SocketPeer(
-                        user,
-                        root,
-                        new OriginalLoginFinder(Path.of("/proc"))
-                                .find(process.getAsLong())
-                                .filter(name -> !name.equals(user)));
+        if (process.isEmpty()) {
+            return this;
+        }
+        var original = new OriginalLoginFinder(Path.of("/proc")).find(process.getAsLong());
+        return new SocketPeer(user, root, original.filter(name -> !name.equals(user)));
     }
 
     /// Returns the display name: `bob`, or `bob, logged in as alice`.

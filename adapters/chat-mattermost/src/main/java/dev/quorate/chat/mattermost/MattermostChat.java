@@ -18,11 +18,8 @@ public final class MattermostChat extends RemoteChat<MattermostMessage> {
 
     public MattermostChat(MattermostSettings settings, Dependencies bot) {
         var rest = new MattermostRest(settings);
-        super(
-                new MattermostClient(rest, settings.url()),
-                new MattermostRenderer(bot.page()),
-                new MattermostDialect(),
-                bot);
+        var client = new MattermostClient(rest, settings.url());
+        super(client, new MattermostRenderer(bot.page()), new MattermostDialect(), bot);
         this.rest = rest;
         directory = new MattermostDirectory(rest);
         reconnector = new Reconnector("Mattermost", clock);
@@ -36,10 +33,8 @@ public final class MattermostChat extends RemoteChat<MattermostMessage> {
 
     /// Returns immediately, since Mattermost may be unreachable.
     public synchronized void start(MessageHandler handler) {
-        reconnector.start(
-                "mattermost-events",
-                new WebSocketLoop(
-                        rest, new PostHandler(interactionHandler(handler)::handleBlocking, index), reconnector));
+        var posts = new PostHandler(interactionHandler(handler)::handleBlocking, index);
+        reconnector.start("mattermost-events", new WebSocketLoop(rest, posts, reconnector));
         deliveryLoop.start();
     }
 

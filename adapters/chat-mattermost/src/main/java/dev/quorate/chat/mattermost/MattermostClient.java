@@ -44,10 +44,8 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
 
     @Override
     public Result<String> update(String channel, String id, MattermostMessage message) {
-        var edited = idOf(rest.send(
-                "PUT",
-                "posts/" + id + "/patch",
-                MattermostRest.JSON.createObjectNode().put("message", message.markdown())));
+        var patch = MattermostRest.JSON.createObjectNode().put("message", message.markdown());
+        var edited = idOf(rest.send("PUT", "posts/" + id + "/patch", patch));
         // The server answers an edit of a deleted post with a permission error.
         return edited instanceof Result.Refused<String> no && no.reach() == Result.Scope.UNCLEAR
                 ? new Result.Refused<>(no.error(), no.whatToDo(), Result.Scope.MESSAGE)
@@ -67,14 +65,10 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
     public Result<SecretDelivery> sendSecret(
             String channel, String user, Optional<String> thread, MattermostMessage message) {
         return idOf(rest.get("users/me"))
-                .flatMap(me -> idOf(rest.send(
-                        "POST",
-                        "channels/direct",
-                        MattermostRest.JSON.createArrayNode().add(me).add(user))))
-                .flatMap(direct -> rest.send(
-                        "POST",
-                        "posts",
-                        newPost(direct, Optional.empty(), message.markdown()).without("props")))
+                .map(me -> MattermostRest.JSON.createArrayNode().add(me).add(user))
+                .flatMap(members -> idOf(rest.send("POST", "channels/direct", members)))
+                .map(direct -> newPost(direct, Optional.empty(), message.markdown()))
+                .flatMap(post -> rest.send("POST", "posts", post.without("props")))
                 .map(_ -> SecretDelivery.IN_A_DIRECT_MESSAGE);
     }
 

@@ -25,21 +25,21 @@ public final class MattermostDirectory implements AutoCloseable {
     }
 
     Optional<Refusal> checkChannel(String channel) {
-        return refusalFor(
-                "channels/" + channel,
-                "this channel",
-                found -> found.path("delete_at").asLong(0) != 0
-                        ? "This channel is archived."
-                        : found.path("shared").asBoolean() ? "This channel is shared with another server." : "");
+        return refusalFor("channels/" + channel, "this channel", MattermostDirectory::channelProblem);
+    }
+
+    private static String channelProblem(JsonNode channel) {
+        if (channel.path("delete_at").asLong(0) != 0) {
+            return "This channel is archived.";
+        }
+        return channel.path("shared").asBoolean() ? "This channel is shared with another server." : "";
     }
 
     Optional<Refusal> checkAccount(String user, String channel) {
+        var membership = "channels/" + channel + "/members/" + user;
         return refusalFor("users/" + user, "this account", MattermostDirectory::accountProblem)
                 .or(() -> checkChannel(channel))
-                .or(() -> refusalFor(
-                        "channels/" + channel + "/members/" + user,
-                        "this account's membership of the channel",
-                        _ -> ""));
+                .or(() -> refusalFor(membership, "this account's membership of the channel", _ -> ""));
     }
 
     private static String accountProblem(JsonNode user) {

@@ -87,19 +87,19 @@ final class MattermostRenderer extends SheetChatRenderer<MattermostMessage> {
                 : render(within.apply(new MessageSizeLimits(2_600, 650, 2_600)));
     }
 
-    private static RenderedNotice<MattermostMessage> render(MessageLayout messageLayout) {
-        var columns = messageLayout.columns().stream()
+    private static RenderedNotice<MattermostMessage> render(MessageLayout layout) {
+        var columns = layout.columns().stream()
                 .map(line -> line.toPlainText().replace("```", "'''") + "\n")
                 .collect(Collectors.joining());
-        var markdown = joinLines(messageLayout.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
+        var markdown = joinLines(layout.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
         // Beside a command, a link would be copied with it. Beside a fence, it would keep that from closing.
-        var link = messageLayout.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + toMarkdown(to));
-        var acks = messageLayout.buttons().stream().filter(CommandButton::isAck).toList();
+        var link = layout.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + toMarkdown(to));
+        var acks = layout.buttons().stream().filter(CommandButton::isAck).toList();
         var ack = acks.stream().map(CommandButton::command).findFirst().filter(_ -> acks.size() == 1);
         var hint = ack.map(_ -> "\nA click on :" + ReactionHandler.EMOJI + ": below says `ack`.");
         return new RenderedNotice<>(
-                new MattermostMessage(markdown + hint.orElse("") + link.orElse(""), messageLayout.calls(), ack),
-                messageLayout.file());
+                new MattermostMessage(markdown + hint.orElse("") + link.orElse(""), layout.calls(), ack),
+                layout.file());
     }
 
     @Override
@@ -134,10 +134,9 @@ final class MattermostRenderer extends SheetChatRenderer<MattermostMessage> {
 
     /// Escapes text. The server detects a mention even after a backslash, so `@` is spelled out.
     private static String escape(String text) {
-        return MARKUP.matcher(TextEscaper.breakLinks(text))
-                .replaceAll(sign -> Matcher.quoteReplacement(
-                        sign.group(1) != null
-                                ? "\\" + sign.group()
-                                : "&#" + (int) sign.group().charAt(0) + ";"));
+        return MARKUP.matcher(TextEscaper.breakLinks(text)).replaceAll(match -> {
+            var sign = match.group();
+            return Matcher.quoteReplacement(match.group(1) != null ? "\\" + sign : "&#" + (int) sign.charAt(0) + ";");
+        });
     }
 }

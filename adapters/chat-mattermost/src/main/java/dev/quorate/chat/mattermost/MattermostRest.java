@@ -45,11 +45,8 @@ final class MattermostRest implements AutoCloseable {
     }
 
     Result<JsonNode> send(String method, String path, JsonNode body) {
-        return call(
-                newRequest(path)
-                        .header("Content-Type", "application/json")
-                        .method(method, HttpRequest.BodyPublishers.ofString(body.toString())),
-                TIMEOUT);
+        var request = newRequest(path).header("Content-Type", "application/json");
+        return call(request.method(method, HttpRequest.BodyPublishers.ofString(body.toString())), TIMEOUT);
     }
 
     Result<JsonNode> upload(String channel, String name, FileBody body) {
@@ -60,12 +57,10 @@ final class MattermostRest implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         });
-        return call(
-                newRequest("files?channel_id=" + channel + "&filename="
-                                + URLEncoder.encode(name, StandardCharsets.UTF_8))
-                        .header("Content-Type", "application/octet-stream")
-                        .POST(HttpRequest.BodyPublishers.fromPublisher(bytes, body.length())),
-                Duration.ofMinutes(2));
+        var path = "files?channel_id=" + channel + "&filename=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
+        var request = newRequest(path).header("Content-Type", "application/octet-stream");
+        request.POST(HttpRequest.BodyPublishers.fromPublisher(bytes, body.length()));
+        return call(request, Duration.ofMinutes(2));
     }
 
     CompletableFuture<WebSocket> openWebSocket(String query, WebSocket.Listener listener) {
@@ -110,11 +105,9 @@ final class MattermostRest implements AutoCloseable {
     private static Result<JsonNode> toResult(HttpResponse<String> answer) {
         var status = answer.statusCode();
         if (status == 429) {
-            return new Result.Later<>(Duration.ofSeconds(answer.headers()
-                    .firstValue("X-Ratelimit-Reset")
-                    .filter(seconds -> seconds.matches("[1-9]\\d{0,2}"))
-                    .map(Long::valueOf)
-                    .orElse(1L)));
+            var seconds = answer.headers().firstValue("X-Ratelimit-Reset").orElse("");
+            return new Result.Later<>(
+                    Duration.ofSeconds(seconds.matches("[1-9]\\d{0,2}") ? Long.parseLong(seconds) : 1));
         }
         var body = parseJson(answer.body());
         if (status < 300 && body.isObject()) {

@@ -42,17 +42,15 @@ record ReactionHandler(MattermostRest rest, MessageHandler handler) {
                 && rest.get("posts/" + id) instanceof Result.Done<JsonNode>(var post)
                 && post.path("user_id").equals(self.path("id"))
                 && post.path("props").has(COMMAND)) {
+            var channel = post.path("channel_id").asText();
+            var root = post.path("root_id").asText();
+            var at = reaction.path("create_at").asLong();
             handler.handle(new IncomingMessage(
                     new People.Account(MattermostDialect.CHAT, user),
-                    MattermostDialect.toPlace(
-                            post.path("channel_id").asText(),
-                            user,
-                            id,
-                            post.path("root_id").asText()),
+                    MattermostDialect.toPlace(channel, user, id, root),
                     post.path("props").path(COMMAND).asText(),
                     IncomingMessage.Addressing.ADDRESSED,
-                    Optional.of("click/" + id + "/" + user + "/"
-                            + reaction.path("create_at").asLong())));
+                    Optional.of("click/" + id + "/" + user + "/" + at)));
         }
     }
 }

@@ -54,14 +54,11 @@ final class WebSocketLoop implements Reconnector.Loop {
     /// Listens until the connection ends, and returns why it ended.
     private String listen(JsonNode self) throws InterruptedException {
         var frames = new FrameQueue();
+        var resume =
+                "?connection_id=" + URLEncoder.encode(connection, StandardCharsets.UTF_8) + "&sequence_number=" + next;
         WebSocket socket;
         try {
-            socket = rest.openWebSocket(
-                            connection.isEmpty()
-                                    ? ""
-                                    : "?connection_id=" + URLEncoder.encode(connection, StandardCharsets.UTF_8)
-                                            + "&sequence_number=" + next,
-                            frames)
+            socket = rest.openWebSocket(connection.isEmpty() ? "" : resume, frames)
                     .get();
         } catch (ExecutionException e) {
             return "does not open (" + e.getCause() + ")";

@@ -34,9 +34,8 @@ sealed interface AlertPayload {
                 .maxNestingDepth(16)
                 .maxTokenCount(MOST_TOKENS)
                 .build();
-        return new ObjectMapper(
-                        JsonFactory.builder().streamReadConstraints(limits).build())
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+        var factory = JsonFactory.builder().streamReadConstraints(limits).build();
+        return new ObjectMapper(factory).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     }
 
     static AlertPayload parse(byte[] body, ObjectMapper reader) {
@@ -68,19 +67,16 @@ sealed interface AlertPayload {
             return Optional.empty();
         }
         var labels = new TreeMap<String, String>();
-        node.path("labels")
-                .properties()
-                .forEach(label -> labels.put(label.getKey(), label.getValue().asText("")));
+        node.path("labels").forEachEntry((name, value) -> labels.put(name, value.asText("")));
         var summary = Stream.of("summary", "description", "message")
                 .map(name -> node.path("annotations").path(name).asText(""))
                 .filter(text -> !text.isBlank())
                 .findFirst()
                 .orElse("");
         // Not every sender has fingerprints. The labels are what one stands for.
-        var fingerprint = Optional.of(node.path("fingerprint").asText(""))
-                .filter(given -> !given.isBlank())
-                .orElseGet(() -> UUID.nameUUIDFromBytes(labels.toString().getBytes(StandardCharsets.UTF_8))
-                        .toString());
+        var given = node.path("fingerprint").asText("");
+        var labelBytes = labels.toString().getBytes(StandardCharsets.UTF_8);
+        var fingerprint = given.isBlank() ? UUID.nameUUIDFromBytes(labelBytes).toString() : given;
         return parseTime(node.path("startsAt").asText(""))
                 .map(since -> new IncomingAlert(fingerprint, status.equals("firing"), since, labels, summary));
     }

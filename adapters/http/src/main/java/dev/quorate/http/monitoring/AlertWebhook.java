@@ -98,7 +98,7 @@ final class AlertWebhook {
         }
         var cluster = word.filter(Address::isValid)
                 .map(ClusterName::new)
-                .filter(name -> leader.board().cluster(name).isPresent());
+                .filter(name -> leader.watch().cluster(name).isPresent());
         if (word.isPresent() && cluster.isEmpty()) {
             return reply(Outcome.NOT_FOUND, "No cluster has this name. Write it as in my configuration.");
         }
@@ -111,16 +111,12 @@ final class AlertWebhook {
 
     private HttpReply acceptAlerts(LeaderResources leader, Optional<ClusterName> cluster, List<IncomingAlert> alerts) {
         try {
-            var receipt = leader.alerts()
-                    .receive(
-                            cluster,
-                            alerts.stream().filter(alert -> !alert.isOwnAlert()).toList());
+            var foreign = alerts.stream().filter(alert -> !alert.isOwnAlert()).toList();
+            var receipt = leader.alerts().receive(cluster, foreign);
             matched.add(receipt.known());
             unmatched.add(receipt.strangers());
-            return reply(
-                    Outcome.ACCEPTED,
-                    "Alerts taken: " + receipt.known() + ". Alerts that fit none of my clusters: " + receipt.strangers()
-                            + ".");
+            var unknown = "Alerts that fit none of my clusters: " + receipt.strangers() + ".";
+            return reply(Outcome.ACCEPTED, "Alerts taken: " + receipt.known() + ". " + unknown);
         } catch (AuditRecord.StoreException e) {
             LOG.warn("alerts were not stored, and their sender is asked to repeat them: {}", e.getMessage());
             return reply(Outcome.UNAVAILABLE, "My store failed. Send it again.");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Metrics from the watch's last observations. An unknown figure has no sample. No label holds text from etcd or a
@@ -26,14 +26,12 @@ final class ClusterMetrics {
             ClusterStatus view, ClusterStatus.State state, Optional<Quorum> quorum, Optional<SnapshotCatalog> catalog) {
 
         static ClusterData of(ClusterStatus view) {
-            return new ClusterData(
-                    view,
-                    view.state(),
-                    view.seen()
-                            .flatMap(seen -> seen.health() instanceof ClusterHealth.Clear clear
-                                    ? Optional.of(clear.quorum())
-                                    : Optional.empty()),
-                    view.seen().map(ClusterState::catalog));
+            Optional<Quorum> quorum = view.seen()
+                    .map(ClusterState::health)
+                    .flatMap(health -> health instanceof ClusterHealth.Clear clear
+                            ? Optional.of(clear.quorum())
+                            : Optional.empty());
+            return new ClusterData(view, view.state(), quorum, view.seen().map(ClusterState::catalog));
         }
 
         Stream<Snapshot> snapshots() {
@@ -88,17 +86,15 @@ final class ClusterMetrics {
 
     private void addStateMetrics() {
         clusterGauge(
-                "quorate_cluster_state",
-                "1 for the state that the cluster is in, 0 for the others.",
-                (clusterData, to) -> {
+                "quorate_cluster_state", "1 for the state that the cluster is in, 0 for the others.", (cluster, to) -> {
                     for (var state : ClusterStatus.State.values()) {
-                        to.addFlag(state == clusterData.state(), "state", state.word());
+                        to.addFlag(state == cluster.state(), "state", state.word());
                     }
                 });
         clusterGauge(
                 "quorate_cluster_quiet",
                 "Whether somebody has said `quiet` for the cluster.",
-                (clusterData, to) -> to.addFlag(clusterData.view().quietUntil().isPresent()));
+                (cluster, to) -> to.addFlag(cluster.view().quietUntil().isPresent()));
         observedGauge(
                 "quorate_cluster_last_look_timestamp_seconds",
                 "When the last observation of the cluster began.",
@@ -109,95 +105,83 @@ final class ClusterMetrics {
         clusterGauge(
                 "quorate_cluster_voters",
                 "Voting members. Absent without a quorum.",
-                (clusterData, to) -> clusterData.quorum().ifPresent(quorum -> to.add(quorum.voters())));
+                (cluster, to) -> cluster.quorum().ifPresent(quorum -> to.add(quorum.voters())));
         clusterGauge(
                 "quorate_cluster_healthy_voters",
                 "Voting members that are proven healthy. Absent without a quorum.",
-                (clusterData, to) -> clusterData.quorum().ifPresent(quorum -> to.add(quorum.healthy())));
+                (cluster, to) -> cluster.quorum().ifPresent(quorum -> to.add(quorum.healthy())));
         clusterGauge(
                 "quorate_cluster_failure_tolerance",
                 "How many more members may fail. -1 without a quorum; absent if the bot cannot see the cluster.",
-                (clusterData, to) -> clusterData
-                        .quorum()
+                (cluster, to) -> cluster.quorum()
                         .map(Quorum::failureTolerance)
-                        .or(() -> Optional.of(-1).filter(_ -> clusterData.state() == ClusterStatus.State.DOWN))
+                        .or(() -> Optional.of(-1).filter(_ -> cluster.state() == ClusterStatus.State.DOWN))
                         .ifPresent(to::add));
     }
 
     private void addFindingMetrics() {
-        clusterGauge(
-                "quorate_findings",
-                "Findings that hold now.",
-                (clusterData, to) -> clusterData.view().findings().stream()
-                        .collect(Collectors.groupingBy(
-                                finding -> List.of(
-                                        finding.code().id(), finding.severity().word()),
-                                Collectors.counting()))
-                        .forEach((kind, count) ->
-                                to.add(count.doubleValue(), "code", kind.getFirst(), "severity", kind.getLast())));
+        clusterGauge("quorate_findings", "Findings that hold now.", (cluster, to) -> {
+            var kinds = cluster.view().findings().stream()
+                    .map(one -> List.of(one.code().id(), one.severity().word()));
+            to.addCounts(kinds, "code", "severity");
+        });
     }
 
     private void addSnapshotMetrics() {
-        clusterGauge(
+        addNewestTimeGauge(
                 "quorate_last_snapshot_timestamp_seconds",
                 "When the newest snapshot was taken that is not known to be damaged.",
-                (clusterData, to) -> clusterData
-                        .newestNotInFuture(clusterData.snapshots().map(Snapshot::at))
-                        .ifPresent(to::addTime));
-        clusterGauge(
+                cluster -> cluster.snapshots().map(Snapshot::at));
+        addNewestTimeGauge(
                 "quorate_last_offsite_snapshot_timestamp_seconds",
                 "When the newest snapshot was taken that has an off-site copy.",
-                (clusterData, to) -> clusterData
-                        .newestNotInFuture(clusterData
-                                .snapshots()
-                                .filter(one -> one.copy().isPresent())
-                                .map(Snapshot::at))
-                        .ifPresent(to::addTime));
-        clusterGauge(
+                cluster -> cluster.snapshots()
+                        .filter(one -> one.copy().isPresent())
+                        .map(Snapshot::at));
+        addNewestTimeGauge(
                 "quorate_last_proven_restore_timestamp_seconds",
                 "When a restore test last restored a real etcd from a snapshot that is still kept.",
-                (clusterData, to) -> clusterData
-                        .newestNotInFuture(clusterData
-                                .snapshots()
-                                .filter(one -> one.is(Proof.Kind.RESTORED)
-                                        && clusterData.catalog().orElseThrow().isOnDisk(one))
-                                .flatMap(one -> one.proof().stream())
-                                .map(Proof::at))
-                        .ifPresent(to::addTime));
+                cluster -> cluster.snapshots()
+                        .filter(one -> one.is(Proof.Kind.RESTORED))
+                        .filter(one -> cluster.catalog().orElseThrow().isOnDisk(one))
+                        .flatMap(one -> one.proof().stream())
+                        .map(Proof::at));
         clusterGauge(
                 "quorate_latest_snapshot_keys",
                 "The keys in the snapshot that `latest` means. Absent until they are counted.",
-                (clusterData, to) -> clusterData
-                        .catalog()
+                (cluster, to) -> cluster.catalog()
                         .flatMap(SnapshotCatalog::latest)
                         .flatMap(Snapshot::keyCount)
                         .ifPresent(count -> to.add((double) count.keys())));
         clusterGauge(
                 "quorate_held_snapshots",
                 "Snapshots that retention keeps because data was lost after them.",
-                (clusterData, to) -> clusterData
-                        .catalog()
-                        .ifPresent(all -> to.add((double) all.undamaged()
-                                .filter(one -> one.provenance().held().isPresent())
-                                .count())));
+                (cluster, to) -> cluster.catalog()
+                        .map(all -> all.undamaged()
+                                .filter(one -> one.provenance().held().isPresent()))
+                        .ifPresent(held -> to.add((double) held.count())));
+    }
+
+    private void addNewestTimeGauge(String name, String help, Function<ClusterData, Stream<Instant>> times) {
+        clusterGauge(
+                name,
+                help,
+                (cluster, to) -> cluster.newestNotInFuture(times.apply(cluster)).ifPresent(to::addTime));
     }
 
     private void observedGauge(String name, String help, BiConsumer<ClusterState, MetricsBuilder.Samples> measure) {
-        clusterGauge(
-                name, help, (clusterData, to) -> clusterData.view().seen().ifPresent(seen -> measure.accept(seen, to)));
+        clusterGauge(name, help, (cluster, to) -> cluster.view().seen().ifPresent(seen -> measure.accept(seen, to)));
     }
 
     /// Adds the label `cluster` to each sample.
     private void clusterGauge(String name, String help, BiConsumer<ClusterData, MetricsBuilder.Samples> measure) {
         out.addGauge(name, help, to -> {
-            for (var clusterData : rows) {
-                var cluster = clusterData.view().inventory().name().value();
-                measure.accept(
-                        clusterData,
-                        (value, labels) -> to.add(
-                                value,
-                                Stream.concat(Stream.of("cluster", cluster), Stream.of(labels))
-                                        .toArray(String[]::new)));
+            for (var cluster : rows) {
+                var clusterName = cluster.view().inventory().name().value();
+                measure.accept(cluster, (value, labels) -> {
+                    var all = Stream.concat(Stream.of("cluster", clusterName), Stream.of(labels));
+                    to.add(value, all.toArray(String[]::new));
+                });
             }
         });
     }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 ///
 /// - `heartbeat`: of the engine's tick, which needs the lock on the runs, and the store
 public record LeaderResources(
-        WatchStatus board,
+        WatchStatus watch,
         AlertReceiver alerts,
         Supplier<RunActivity> activity,
         Supplier<List<ChatStatus>> chats,

@@ -5,7 +5,10 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Collects the metrics of one scrape.
 final class MetricsBuilder {
@@ -21,6 +24,12 @@ final class MetricsBuilder {
 
         default void addTime(Instant value, String... labels) {
             add((double) value.getEpochSecond(), labels);
+        }
+
+        /// Adds how often each pair of values occurs, under these two labels.
+        default void addCounts(Stream<List<String>> pairs, String first, String second) {
+            pairs.collect(Collectors.groupingBy(pair -> pair, Collectors.counting()))
+                    .forEach((pair, count) -> add(count.doubleValue(), first, pair.getFirst(), second, pair.getLast()));
         }
     }
 

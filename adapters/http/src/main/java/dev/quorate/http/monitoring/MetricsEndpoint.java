@@ -56,7 +56,7 @@ final class MetricsEndpoint {
                 to -> to.addFlag(processHealth.readinessProblem().isEmpty()));
         webhook.addMetricsTo(out);
         leader.ifPresent(own -> {
-            new ClusterMetrics(out, own.board().clusters()).addAll(certificates);
+            new ClusterMetrics(out, own.watch().clusters()).addAll(certificates);
             new WorkMetrics(out, clock.now()).addAll(own);
         });
         return out;

@@ -47,11 +47,10 @@ public final class MonitoringRoutes {
         }
         var isForwarded = Stream.of("Forwarded", "X-Forwarded-For")
                 .anyMatch(name -> call.header(name).isPresent());
-        return accessRules.isPrivate() && !isForwarded
-                ? metricsEndpoint.reply()
-                : HttpReply.text(
-                        403,
-                        "Other machines can reach this listener, so metrics need a token. Set"
-                                + " `http.metrics-token-file`.");
+        if (accessRules.isPrivate() && !isForwarded) {
+            return metricsEndpoint.reply();
+        }
+        return HttpReply.text(
+                403, "Other machines can reach this listener, so metrics need a token. Set `http.metrics-token-file`.");
     }
 }

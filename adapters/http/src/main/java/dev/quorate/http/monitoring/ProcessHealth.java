@@ -51,19 +51,14 @@ public final class ProcessHealth {
     /// Returns why only a restart will help; empty while the bot is alive.
     public Optional<String> livenessProblem() {
         return switch (role.get()) {
-            case Starting(var since) ->
-                problemUnless(
-                        since.endedWithin(LONGEST_START),
-                        "My start has taken over " + LONGEST_START.toMinutes() + " minutes.");
-            case StandingBy(var lastTry) ->
-                problemUnless(
-                        lastTry.endedWithin(HANGS),
-                        "My try to lead has hung for over " + HANGS.toMinutes() + " minutes.");
-            case Leading(var leader) ->
-                problemUnless(
-                        leader.heartbeat().endedWithin(HANGS),
-                        "My engine has hung for over " + HANGS.toMinutes() + " minutes.");
+            case Starting(var since) -> checkHeartbeat(since, LONGEST_START, "My start has taken");
+            case StandingBy(var lastTry) -> checkHeartbeat(lastTry, HANGS, "My try to lead has hung for");
+            case Leading(var leader) -> checkHeartbeat(leader.heartbeat(), HANGS, "My engine has hung for");
         };
+    }
+
+    private static Optional<String> checkHeartbeat(LoopHeartbeat heartbeat, Duration longest, String problem) {
+        return problemUnless(heartbeat.endedWithin(longest), problem + " over " + longest.toMinutes() + " minutes.");
     }
 
     /// Returns why pages and alerts should go to another bot; empty if this one serves them.

@@ -16,20 +16,18 @@ record WorkMetrics(MetricsBuilder out, Instant now) {
         out.addGauge(
                 "quorate_watch_lag_seconds",
                 "How long the observation that is most overdue has been due.",
-                to -> to.add(toSeconds(leader.board().lag())));
+                to -> to.add(toSeconds(leader.watch().lag())));
         addRunMetrics(leader.activity().get());
         addChatMetrics(leader.chats().get());
     }
 
     private void addRunMetrics(RunActivity activity) {
+        var open = activity.open().stream()
+                .map(run -> List.of(clusterName(run), run.state().label()));
         out.addGauge(
                 "quorate_open_runs",
                 "Plans that wait for votes, and runs that are not over.",
-                to -> activity.open().stream()
-                        .collect(Collectors.groupingBy(
-                                run -> List.of(clusterName(run), run.state().label()), Collectors.counting()))
-                        .forEach((kind, count) ->
-                                to.add(count.doubleValue(), "cluster", kind.getFirst(), "state", kind.getLast())));
+                to -> to.addCounts(open, "cluster", "state"));
         out.addGauge(
                 "quorate_vote_wait_seconds",
                 "How long the oldest plan has waited for votes.",

@@ -39,11 +39,9 @@ record AuditRecordPage(
     /// What was asked for. Page and export share it, so they cannot differ in what they show.
     private record RunQuery(Viewer viewer, SearchQuery search, String cluster, String state) {
         static RunQuery of(Viewer viewer, HttpCall call) {
-            return new RunQuery(
-                    viewer,
-                    SearchQuery.of(call),
-                    call.query("cluster").orElse(""),
-                    call.query("state").orElse(""));
+            var cluster = call.query("cluster").orElse("");
+            var state = call.query("state").orElse("");
+            return new RunQuery(viewer, SearchQuery.of(call), cluster, state);
         }
 
         List<RunId> candidateIds(RunIndex index) {
@@ -69,24 +67,22 @@ record AuditRecordPage(
     static AuditRecordPage of(RunIndex index, Viewer viewer, HttpCall call) {
         var runQuery = RunQuery.of(viewer, call);
         var ids = runQuery.candidateIds(index);
-        var skipped = Math.max(
-                0, ids.size() - SearchQuery.intParameter(call, "oldest").orElse(ids.size()));
-        var searchResult = index.find(ids.subList(skipped, ids.size()), runQuery::matches, PER_PAGE, TIME_TO_READ);
+        int oldest = SearchQuery.intParameter(call, "oldest").orElse(ids.size());
+        var skipped = Math.max(0, ids.size() - oldest);
+        var found = index.find(ids.subList(skipped, ids.size()), runQuery::matches, PER_PAGE, TIME_TO_READ);
         var first = runQuery.linkTo(SiteLink.RECORD);
+        var chosen = runQuery.state();
+        var states = Stream.of(RunState.values())
+                .map(state -> new StateOption(state.label(), labelOf(state), chosen.equals(state.label())));
         return new AuditRecordPage(
                 runQuery.search().text(),
                 runQuery.cluster(),
-                Stream.of(RunState.values())
-                        .map(state -> new StateOption(
-                                state.label(), labelOf(state), state.label().equals(runQuery.state())))
-                        .toList(),
-                searchResult.runs(),
+                states.toList(),
+                found.runs(),
                 !first.toString().equals(SiteLink.RECORD),
-                searchResult.unreadable(),
+                found.unreadable(),
                 skipped == 0 ? "" : first.toString(),
-                searchResult.left() == 0
-                        ? ""
-                        : first.withParam("oldest", searchResult.left()).toString(),
+                found.left() == 0 ? "" : first.withParam("oldest", found.left()).toString(),
                 runQuery.linkTo(CSV).toString());
     }
 
@@ -109,21 +105,15 @@ record AuditRecordPage(
                         run.asker(),
                         run.approvers(),
                         run.reason()));
-        return searchResult.left() > 0
-                ? Optional.empty()
-                : Optional.of(Stream.concat(Stream.of(COLUMNS), rows)
-                        .map(row -> row.stream()
-                                .map(AuditRecordPage::escapeCsvCell)
-                                .collect(Collectors.joining(",", "", "\r\n")))
-                        .collect(Collectors.joining()));
+        var lines = Stream.concat(Stream.of(COLUMNS), rows)
+                .map(row -> row.stream().map(AuditRecordPage::escapeCsvCell))
+                .map(cells -> cells.collect(Collectors.joining(",", "", "\r\n")));
+        return searchResult.left() > 0 ? Optional.empty() : Optional.of(lines.collect(Collectors.joining()));
     }
 
     /// A spreadsheet would run a cell that begins like a formula. Some also begin a new cell after a semicolon.
     private static String escapeCsvCell(String text) {
-        return '"'
-                + TextEscaper.escapeLine(text)
-                        .replaceAll("(^|;)(?=[\\s\"]*[=+@-])", "$1'")
-                        .replace("\"", "\"\"")
-                + '"';
+        var harmless = TextEscaper.escapeLine(text).replaceAll("(^|;)(?=[\\s\"]*[=+@-])", "$1'");
+        return '"' + harmless.replace("\"", "\"\"") + '"';
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.http.page;
 
+import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.run.RunProgress;
@@ -31,6 +32,14 @@ record Badge(String tone, String label) {
             case NOTE -> IDLE;
         };
         return new Badge(tone, severity.word());
+    }
+
+    static Badge of(Proof.Kind testResult) {
+        return switch (testResult) {
+            case RESTORED -> new Badge(GOOD, testResult.word());
+            case READ -> new Badge(IDLE, testResult.word());
+            case DAMAGED -> new Badge(BAD, testResult.word());
+        };
     }
 
     static Badge of(RunProgress run) {

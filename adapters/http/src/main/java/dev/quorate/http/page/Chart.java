@@ -29,7 +29,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
     private static final int LINE_STYLES = 5;
 
     /// - `last`: the newest value; `peak`: the highest
-    record Series(String name, int look, String path, String last, String peak) {}
+    record Series(String name, int lineStyle, String path, String last, String peak) {}
 
     enum Unit {
         MILLIS,

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// What the watch remembers of a cluster: who was up and who led, a chart for each figure, and what changed.
@@ -30,15 +30,12 @@ record ClusterHistoryView(List<TimelineView> lanes, List<Chart> charts, List<Eve
 
     static ClusterHistoryView of(Past past, Instant now) {
         var recent = pointsByMember(past, Past.Course::recent);
+        var sizes = pointsByMember(past, ClusterHistoryView::sizePoints);
+        ToLongFunction<Past.Point> dbBytes = point -> point.dbBytes() > 0 ? point.dbBytes() : Past.Point.NOT_READ;
         var charts = Stream.of(
                 Chart.of("Time to answer", recent, Past.Point::answerMillis, Chart.Unit.MILLIS, now),
                 Chart.of("fsync, 99th percentile", recent, Past.Point::fsyncMillis, Chart.Unit.MILLIS, now),
-                Chart.of(
-                        "Database size",
-                        pointsByMember(past, ClusterHistoryView::sizePoints),
-                        point -> point.dbBytes() > 0 ? point.dbBytes() : Past.Point.NOT_READ,
-                        Chart.Unit.BYTES,
-                        now));
+                Chart.of("Database size", sizes, dbBytes, Chart.Unit.BYTES, now));
         return new ClusterHistoryView(
                 Chart.TimeWindow.of(recent, now).map(window -> buildTimeline(recent, window)).stream()
                         .toList(),
@@ -55,12 +52,10 @@ record ClusterHistoryView(List<TimelineView> lanes, List<Chart> charts, List<Eve
 
     /// The few old points, then the many recent ones.
     private static List<Past.Point> sizePoints(Past.Course course) {
-        var recentFrom = course.recent().isEmpty()
-                ? Long.MAX_VALUE
-                : course.recent().getFirst().second();
-        return Stream.concat(
-                        course.sizes().stream().filter(point -> point.second() < recentFrom), course.recent().stream())
-                .toList();
+        var recent = course.recent();
+        var recentFrom = recent.isEmpty() ? Long.MAX_VALUE : recent.getFirst().second();
+        var older = course.sizes().stream().filter(point -> point.second() < recentFrom);
+        return Stream.concat(older, recent.stream()).toList();
     }
 
     private static SortedMap<String, List<Past.Point>> pointsByMember(
@@ -71,17 +66,14 @@ record ClusterHistoryView(List<TimelineView> lanes, List<Chart> charts, List<Eve
     }
 
     private static TimelineView buildTimeline(SortedMap<String, List<Past.Point>> members, Chart.TimeWindow window) {
-        var description = members.entrySet().stream()
-                .map(member -> member.getKey() + " was up in "
-                        + member.getValue().stream().filter(Past.Point::up).count() + " of "
-                        + RichText.formatCount(member.getValue().size(), "reading") + ".")
-                .collect(Collectors.joining(" "));
-        return new TimelineView(
-                members.entrySet().stream()
-                        .map(member -> new TimelineView.Track(member.getKey(), buildBars(member.getValue(), window)))
-                        .toList(),
-                window.ticks(),
-                description);
+        var tracks = new ArrayList<TimelineView.Track>();
+        var sentences = new ArrayList<String>();
+        members.forEach((name, points) -> {
+            var up = points.stream().filter(Past.Point::up).count();
+            sentences.add(name + " was up in " + up + " of " + RichText.formatCount(points.size(), "reading") + ".");
+            tracks.add(new TimelineView.Track(name, buildBars(points, window)));
+        });
+        return new TimelineView(tracks, window.ticks(), String.join(" ", sentences));
     }
 
     /// A reading holds until the next, unless no bot was watching in between.

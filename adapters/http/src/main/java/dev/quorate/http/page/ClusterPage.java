@@ -121,10 +121,7 @@ record ClusterPage(
                         .limit(MOST_EVIDENCE)
                         .map(item -> new EvidenceRow(Utc.clock(item.at()), item.text()))
                         .toList(),
-                Stream.of(finding.meaning())
-                        .filter(text -> !text.isEmpty())
-                        .map(RichText::of)
-                        .toList(),
+                finding.meaning().isEmpty() ? List.of() : List.of(RichText.of(finding.meaning())),
                 adviceFor(finding, cluster));
     }
 
@@ -179,15 +176,9 @@ record ClusterPage(
                 .toList();
         // A good test result that is stored beside an off-site copy is not trusted.
         var testResult = snapshot.proof()
-                .filter(known -> isOnDisk || known.kind() == Proof.Kind.DAMAGED)
                 .map(Proof::kind)
-                .map(kind -> new Badge(
-                        switch (kind) {
-                            case RESTORED -> Badge.GOOD;
-                            case READ -> Badge.IDLE;
-                            case DAMAGED -> Badge.BAD;
-                        },
-                        kind.word()));
+                .filter(kind -> isOnDisk || kind == Proof.Kind.DAMAGED)
+                .map(Badge::of);
         return new SnapshotRow(
                 snapshot.fileName(),
                 snapshot.isDatedAfter(now) ? "Dated in the future" : RichText.formatSpan(snapshot.at(), now) + " old",
@@ -200,15 +191,10 @@ record ClusterPage(
 
     private static CertificateRow toCertificateRow(CertificateExpiry one, Instant now) {
         var days = one.daysLeft(now);
-        return new CertificateRow(
-                one.where().word(),
-                one.what().words(),
-                one.name(),
-                LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC).toString(),
-                days < 0
-                        ? new Badge(Badge.BAD, "expired")
-                        : new Badge(
-                                days < DAYS_TO_RENEW ? Badge.WARN : Badge.GOOD,
-                                RichText.formatSpan(now, one.notAfter())));
+        var tone = days < DAYS_TO_RENEW ? Badge.WARN : Badge.GOOD;
+        var badge =
+                days < 0 ? new Badge(Badge.BAD, "expired") : new Badge(tone, RichText.formatSpan(now, one.notAfter()));
+        var until = LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC).toString();
+        return new CertificateRow(one.where().word(), one.what().words(), one.name(), until, badge);
     }
 }

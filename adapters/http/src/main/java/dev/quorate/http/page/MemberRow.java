@@ -50,17 +50,11 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
                         answer.status().version().toString(),
                         describeDbSize(seen, answer),
                         answer.reading() instanceof EndpointView.NotCurrent(var why, _) ? why : "");
+            case EndpointView.Silent silent
+            when silent.kind() == EndpointView.Silence.REFUSED ->
+                new MemberRow(new Badge(Badge.BAD, "down"), where, "", "", "", "", silent.why());
             case EndpointView.Silent silent ->
-                new MemberRow(
-                        silent.kind() == EndpointView.Silence.REFUSED
-                                ? new Badge(Badge.BAD, "down")
-                                : new Badge(Badge.IDLE, "unknown"),
-                        where,
-                        "",
-                        "",
-                        "",
-                        "",
-                        silent.why());
+                new MemberRow(new Badge(Badge.IDLE, "unknown"), where, "", "", "", "", silent.why());
         };
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.finding.Finding;
@@ -16,12 +17,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// All clusters of a viewer, the worst first.
 ///
-/// - `troubled`, `calm`: the clusters on this page that are not healthy, and those that are
+/// - `unhealthy`, `healthy`: the clusters on this page that are not healthy, and those that are
 /// - `late`: how far the watch is behind, if that matters
 record OverviewPage(
         String title,
@@ -30,8 +29,8 @@ record OverviewPage(
         String query,
         String state,
         boolean searchable,
-        List<ClusterTile> troubled,
-        List<ClusterTile> calm,
+        List<ClusterTile> unhealthy,
+        List<ClusterTile> healthy,
         String late,
         String range,
         String previous,
@@ -60,12 +59,18 @@ record OverviewPage(
     private record RankedCluster(ClusterStatus view, ClusterStatus.State state, String order) {
         /// Numbers get one length, so that edge-9 comes before edge-10.
         static RankedCluster of(ClusterStatus view) {
-            return new RankedCluster(
-                    view,
-                    view.state(),
-                    DIGITS.matcher(nameOf(view))
-                            .replaceAll(digits ->
-                                    "0".repeat(Math.max(0, 9 - digits.group().length())) + digits.group()));
+            var order = DIGITS.matcher(nameOf(view))
+                    .replaceAll(digits ->
+                            "0".repeat(Math.max(0, 9 - digits.group().length())) + digits.group());
+            return new RankedCluster(view, view.state(), order);
+        }
+
+        boolean isHealthy() {
+            return state == ClusterStatus.State.HEALTHY;
+        }
+
+        String searchText() {
+            return nameOf(view) + " " + view.inventory().hosts();
         }
     }
 
@@ -74,22 +79,23 @@ record OverviewPage(
                 .filter(view -> viewer.canSee(view.inventory().name()))
                 .map(RankedCluster::of)
                 .sorted(Comparator.comparing(RankedCluster::state)
-                        .thenComparingInt(rankedCluster -> sortTolerance(rankedCluster.view()))
+                        .thenComparingInt(cluster -> sortTolerance(cluster.view()))
                         .thenComparing(RankedCluster::order))
                 .toList();
         var query = SearchQuery.of(call);
         var state = call.query("state").orElse("");
         var found = all.stream()
-                .filter(rankedCluster ->
-                        state.isEmpty() || rankedCluster.state().word().equals(state))
-                .filter(rankedCluster -> query.isEmpty()
-                        || query.matches(nameOf(rankedCluster.view()) + " "
-                                + rankedCluster.view().inventory().hosts()))
+                .filter(cluster -> state.isEmpty() || cluster.state().word().equals(state))
+                .filter(cluster -> query.isEmpty() || query.matches(cluster.searchText()))
                 .toList();
         var pages = Math.max(1, Math.ceilDiv(found.size(), PER_PAGE));
         var page = Math.clamp(SearchQuery.intParameter(call, "page").orElse(1), 1, pages);
         var from = (page - 1) * PER_PAGE;
         var shown = found.subList(from, Math.min(found.size(), from + PER_PAGE));
+        var unhealthy = new ArrayList<ClusterTile>();
+        var healthy = new ArrayList<ClusterTile>();
+        shown.forEach(cluster -> (cluster.isHealthy() ? healthy : unhealthy).add(toTile(cluster, now)));
+        var range = String.format(Locale.ROOT, "%,d to %,d of %,d", from + 1, from + shown.size(), found.size());
         var searched = SiteLink.to("/").withParam("q", query.text());
         var first = searched.withParam("state", state);
         return new OverviewPage(
@@ -99,18 +105,10 @@ record OverviewPage(
                 query.text(),
                 state,
                 all.size() > FEW || !query.isEmpty(),
-                shown.stream()
-                        .filter(rankedCluster -> rankedCluster.state() != ClusterStatus.State.HEALTHY)
-                        .map(rankedCluster -> toTile(rankedCluster, now))
-                        .toList(),
-                shown.stream()
-                        .filter(rankedCluster -> rankedCluster.state() == ClusterStatus.State.HEALTHY)
-                        .map(rankedCluster -> toTile(rankedCluster, now))
-                        .toList(),
+                unhealthy,
+                healthy,
                 watchStatus.lag().compareTo(LATE) > 0 ? RichText.formatSpan(now.minus(watchStatus.lag()), now) : "",
-                pages == 1
-                        ? ""
-                        : String.format(Locale.ROOT, "%,d to %,d of %,d", from + 1, from + shown.size(), found.size()),
+                pages == 1 ? "" : range,
                 page == 1 ? "" : first.withParam("page", page - 1).toString(),
                 page == pages ? "" : first.withParam("page", page + 1).toString(),
                 page == 1 ? first : first.withParam("page", page));
@@ -128,29 +126,22 @@ record OverviewPage(
         if (all.isEmpty()) {
             return "Your rooms have no cluster";
         }
-        var unwell = all.stream()
-                .filter(rankedCluster -> rankedCluster.state() != ClusterStatus.State.HEALTHY)
-                .count();
+        var unwell = all.stream().filter(cluster -> !cluster.isHealthy()).count();
         if (all.size() == 1) {
             return nameOf(all.getFirst().view()) + (unwell == 0 ? " is healthy" : " needs attention");
         }
-        return unwell == 0
-                ? "All " + RichText.formatCount(all.size(), "cluster") + " are healthy"
-                : String.format(
-                        Locale.ROOT,
-                        "%,d of %,d clusters %s attention",
-                        unwell,
-                        all.size(),
-                        Amounts.plural(unwell, "needs", "need"));
+        if (unwell == 0) {
+            return "All " + RichText.formatCount(all.size(), "cluster") + " are healthy";
+        }
+        var need = Amounts.plural(unwell, "needs", "need");
+        return String.format(Locale.ROOT, "%,d of %,d clusters %s attention", unwell, all.size(), need);
     }
 
     private static List<StateFilter> buildFilters(List<RankedCluster> all, SiteLink link, String chosen) {
         var filters = new ArrayList<>(List.of(new StateFilter(
                 "all", "all", String.format(Locale.ROOT, "%,d", all.size()), link.toString(), chosen.isEmpty())));
         for (var state : ClusterStatus.State.values()) {
-            var count = all.stream()
-                    .filter(rankedCluster -> rankedCluster.state() == state)
-                    .count();
+            var count = all.stream().filter(cluster -> cluster.state() == state).count();
             var isChosen = state.word().equals(chosen);
             if (count > 0 || isChosen) {
                 filters.add(new StateFilter(
@@ -164,26 +155,27 @@ record OverviewPage(
         return filters;
     }
 
-    private static ClusterTile toTile(RankedCluster rankedCluster, Instant now) {
-        var view = rankedCluster.view();
+    private static ClusterTile toTile(RankedCluster cluster, Instant now) {
+        var view = cluster.view();
         var cause = view.findings().stream()
                 .filter(Finding::matters)
                 .limit(1)
                 .map(finding -> RichText.of(finding.summary()))
                 .toList();
         var others = view.findings().size() - cause.size();
-        var more = Stream.concat(
-                Stream.of(RichText.formatCount(others, cause.isEmpty() ? "note" : "more finding"))
-                        .filter(_ -> others > 0),
-                view
-                        .quietUntil()
-                        .filter(now::isBefore)
-                        .map(until -> "quiet for " + RichText.formatSpan(now, until))
-                        .stream());
+        var more = new ArrayList<String>();
+        if (others > 0) {
+            more.add(RichText.formatCount(others, cause.isEmpty() ? "note" : "more finding"));
+        }
+        var quietUntil = view.quietUntil().filter(now::isBefore);
+        quietUntil.ifPresent(until -> more.add("quiet for " + RichText.formatSpan(now, until)));
+        var run = view.seen()
+                .map(ClusterState::exam)
+                .flatMap(exam -> exam.underWay().or(() -> exam.runs().stream().findFirst()));
         return new ClusterTile(
                 nameOf(view),
                 SiteLink.to(view.inventory().name()),
-                Badge.of(rankedCluster.state()),
+                Badge.of(cluster.state()),
                 view.seen().map(MemberRow::of).orElse(List.of()),
                 quorumOf(view)
                         .map(quorum -> quorum.healthy() + " of " + quorum.voters() + " up, can lose "
@@ -191,13 +183,8 @@ record OverviewPage(
                         .orElse(""),
                 view.headline(),
                 cause,
-                more.collect(Collectors.joining(" · ")),
-                view.seen()
-                        .flatMap(seen -> seen.exam()
-                                .underWay()
-                                .or(() -> seen.exam().runs().stream().findFirst()))
-                        .map(OverviewPage::describeRun)
-                        .orElse(""));
+                String.join(" · ", more),
+                run.map(OverviewPage::describeRun).orElse(""));
     }
 
     private static String describeRun(OpenRun run) {

@@ -59,10 +59,7 @@ final class PageAuthenticator implements SignInLinks {
         }
         return sessionSecret(call)
                 .flatMap(sessions::touchSession)
-                .map(pass -> buildViewer(
-                        pass.person(),
-                        pass.grants().stream().map(PageSessions.Grant::room).collect(Collectors.toSet()),
-                        true));
+                .map(session -> buildViewer(session.person(), session.rooms(), true));
     }
 
     Optional<String> proxyLogin(HttpCall call) {
@@ -78,10 +75,8 @@ final class PageAuthenticator implements SignInLinks {
     Optional<HttpReply> signIn(HttpCall call, String ticket) {
         var person = holderOf(ticket);
         return sessions.redeem(ticket, sessionSecret(call)).map(secret -> {
-            LOG.info(
-                    "{} signed in to the page from {}",
-                    person.orElse(""),
-                    call.peer().getHostAddress());
+            var address = call.peer().getHostAddress();
+            LOG.info("{} signed in to the page from {}", person.orElse(""), address);
             var target = call.cookies(targetCookie).stream()
                     .filter(OWN_PAGE.asMatchPredicate())
                     .findFirst();
@@ -111,19 +106,15 @@ final class PageAuthenticator implements SignInLinks {
     }
 
     private Viewer buildViewer(String name, Set<String> rooms, boolean hasSession) {
-        return new Viewer(
-                name,
-                settings.clusters().stream()
-                        .filter(cluster -> !Collections.disjoint(cluster.rooms(), rooms))
-                        .collect(Collectors.toUnmodifiableMap(Inventory::name, cluster -> cluster)),
-                hasSession);
+        var clusters = settings.clusters().stream()
+                .filter(cluster -> !Collections.disjoint(cluster.rooms(), rooms))
+                .collect(Collectors.toUnmodifiableMap(Inventory::name, cluster -> cluster));
+        return new Viewer(name, clusters, hasSession);
     }
 
     /// `Lax`, because people follow links from their chat.
     private HttpReply withCookie(HttpReply reply, String name, String value, Duration life) {
-        return reply.withHeader(
-                "Set-Cookie",
-                name + "=" + value + "; Path=/; Max-Age=" + life.toSeconds() + "; HttpOnly; SameSite=Lax"
-                        + (isSecure ? "; Secure" : ""));
+        var cookie = name + "=" + value + "; Path=/; Max-Age=" + life.toSeconds() + "; HttpOnly; SameSite=Lax";
+        return reply.withHeader("Set-Cookie", cookie + (isSecure ? "; Secure" : ""));
     }
 }

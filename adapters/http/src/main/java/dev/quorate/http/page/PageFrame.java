@@ -25,15 +25,10 @@ record PageFrame(
 
     /// A refresh moves the keyboard's focus and interrupts a screen reader, so it can always be paused.
     PageFrame withAutoRefresh(Duration every, SiteLink self, HttpCall call) {
-        return call.query(PAUSED).isPresent()
-                ? new PageFrame(title, person, hasSession, at, "", "", self.toString())
-                : new PageFrame(
-                        title,
-                        person,
-                        hasSession,
-                        at,
-                        String.valueOf(every.toSeconds()),
-                        self.withParam(PAUSED, 1).toString(),
-                        "");
+        if (call.query(PAUSED).isPresent()) {
+            return new PageFrame(title, person, hasSession, at, "", "", self.toString());
+        }
+        var pauseLink = self.withParam(PAUSED, 1).toString();
+        return new PageFrame(title, person, hasSession, at, String.valueOf(every.toSeconds()), pauseLink, "");
     }
 }

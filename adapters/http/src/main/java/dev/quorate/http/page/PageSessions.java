@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The links that were given out, and the sessions that they became. They survive a reload and end with the process.
 public final class PageSessions {
@@ -33,6 +34,10 @@ public final class PageSessions {
     record Grant(Account account, String room) {}
 
     record Login(String person, Set<Grant> grants, Instant ends, Instant used) {
+        Set<String> rooms() {
+            return grants.stream().map(Grant::room).collect(Collectors.toSet());
+        }
+
         private boolean isExpired(Instant now) {
             return !now.isBefore(ends) || !now.isBefore(used.plus(LONGEST_IDLE));
         }
@@ -72,13 +77,8 @@ public final class PageSessions {
             var grants = new HashSet<>(fresh.grants());
             earlier.ifPresent(old -> grants.addAll(old.grants()));
             var now = clock.now();
-            return storeWithNewSecret(
-                    sessions,
-                    new Login(
-                            fresh.person(),
-                            Set.copyOf(grants),
-                            earlier.map(Login::ends).orElse(now.plus(LONGEST)),
-                            now));
+            var ends = earlier.map(Login::ends).orElse(now.plus(LONGEST));
+            return storeWithNewSecret(sessions, new Login(fresh.person(), Set.copyOf(grants), ends, now));
         });
     }
 

@@ -11,10 +11,10 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /// Fills the templates beside this class. Every value is masked and escaped here, so no page can forget it.
 final class PageTemplates {
@@ -25,7 +25,7 @@ final class PageTemplates {
             "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none';"
                     + " frame-ancestors 'none'";
 
-    private final Map<String, Template> compiled;
+    private final Map<String, Template> compiled = new HashMap<>();
     private final String style = readResource("style.css");
     private final String styleVersion = Fingerprint.sha256(style).substring(0, 8);
     private final String icon = readResource("icon.svg");
@@ -34,13 +34,11 @@ final class PageTemplates {
         var compiler = Mustache.compiler()
                 .emptyStringIsFalse(true)
                 .withEscaper(text -> Escapers.HTML.escape(TextEscaper.escapeForChat(secretMask.apply(text))));
-        compiled = PAGES.stream()
-                .collect(Collectors.toUnmodifiableMap(
-                        page -> page,
-                        page -> compiler.withLoader(part ->
-                                        new StringReader(readResource((part.equals("page") ? page : part) + ".html")
-                                                .strip()))
-                                .compile(readResource("frame.html"))));
+        for (var page : PAGES) {
+            Mustache.TemplateLoader loader = part -> new StringReader(
+                    readResource((part.equals("page") ? page : part) + ".html").strip());
+            compiled.put(page, compiler.withLoader(loader).compile(readResource("frame.html")));
+        }
     }
 
     HttpReply render(int status, String template, PageFrame frame, Object page) {

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.QuietPeriods;
 
-/// The page of a `quiet` command. The audit record keeps it as a run, but it has no vote, step or journal.
+/// The page of a `quiet` command. The audit record keeps it as a run, but it has no vote, step or host output.
 record QuietPage(String title, String cluster, String clusterHref, String asked, String reason, String id) {
 
     static boolean isQuietRun(RunProgress run) {

@@ -21,13 +21,13 @@ record RichText(List<Part> parts) {
     /// Leaves out the symbols of a chat, because the page draws its own.
     static RichText of(Line line) {
         var masked = SecretMask.withoutVariables(line.toPlainText());
-        return new RichText((masked.equals(line.toPlainText()) ? line : Line.of(masked))
-                .spans().stream()
-                        .map(span -> new Part(
-                                CardSymbols.toAscii(span.text()),
-                                span.style() == Line.Style.CODE,
-                                span.style() == Line.Style.BOLD))
-                        .toList());
+        var spans = (masked.equals(line.toPlainText()) ? line : Line.of(masked)).spans();
+        return new RichText(spans.stream().map(RichText::toPart).toList());
+    }
+
+    private static Part toPart(Line.Span span) {
+        var style = span.style();
+        return new Part(CardSymbols.toAscii(span.text()), style == Line.Style.CODE, style == Line.Style.BOLD);
     }
 
     static String formatCount(long count, String thing) {

@@ -22,11 +22,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// One run: its card, its steps, its quorum over time and its journal.
+/// One run: its card, its steps, its quorum over time and its events.
 ///
 /// - `timeline`: one, or none for a plan that never ran
 /// - `journal`: the newest first, so that a refresh shows what is new
@@ -104,9 +102,9 @@ record RunPage(
 
     private static List<Fact> buildFacts(CardView view, RunProgress run) {
         var facts = new ArrayList<Fact>();
-        view.facts()
-                .forEach(row ->
-                        facts.add(new Fact(row.label(), RichText.of(row.parts().getFirst()))));
+        for (var row : view.facts()) {
+            facts.add(new Fact(row.label(), RichText.of(row.parts().getFirst())));
+        }
         if (run.state() == RunState.DONE) {
             facts.add(new Fact("Left to do", RichText.of(new RunSummary(run).describeRemainingWork())));
         }
@@ -115,21 +113,17 @@ record RunPage(
 
     private static PhaseSection toPhaseSection(
             PlanPhase phase, Plan plan, PhaseRows statuses, Map<Integer, Duration> times) {
-        var rows = IntStream.rangeClosed(phase.first(), phase.last())
-                .mapToObj(number -> new StepRow(
-                        number,
-                        plan.step(number).title(),
-                        badgeOf(statuses.statusOfStep(number)),
-                        Optional.ofNullable(times.get(number))
-                                .map(time -> String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0))
-                                .orElse(""),
-                        statuses.isIrreversible(number)))
-                .toList();
+        var rows = new ArrayList<StepRow>();
+        for (var number = phase.first(); number <= phase.last(); number++) {
+            var time = times.get(number);
+            var took = time == null ? "" : String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
+            var badge = badgeOf(statuses.statusOfStep(number));
+            rows.add(new StepRow(number, plan.step(number).title(), badge, took, statuses.isIrreversible(number)));
+        }
         var tones = rows.stream().map(row -> row.badge().tone()).toList();
-        var tone = Stream.of(Badge.BAD, Badge.BUSY, Badge.WARN, Badge.IDLE)
-                .filter(tones::contains)
-                .findFirst();
-        return new PhaseSection(phase.title(), tone.orElse(Badge.GOOD), rows);
+        var worstFirst = Stream.of(Badge.BAD, Badge.BUSY, Badge.WARN, Badge.IDLE);
+        var tone = worstFirst.filter(tones::contains).findFirst().orElse(Badge.GOOD);
+        return new PhaseSection(phase.title(), tone, rows);
     }
 
     private static Badge badgeOf(PhaseRows.StepStatus status) {

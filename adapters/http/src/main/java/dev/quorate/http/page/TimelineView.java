@@ -3,6 +3,7 @@ package dev.quorate.http.page;
 import dev.quorate.core.picture.FillStyle;
 import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.run.RunEntry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -49,23 +50,19 @@ record TimelineView(List<Track> tracks, List<Tick> ticks, String description) {
 
     /// The lanes of the picture that a chat gets at the end of a run.
     static TimelineView of(List<RunEntry> run) {
-        var timelineLayout = QuorumPicture.sketch(run);
-        return new TimelineView(
-                timelineLayout.lanes().stream()
-                        .map(lane -> new Track(
-                                lane.name(),
-                                lane.stretches().stream()
-                                        .map(one -> Bar.of(
-                                                timelineLayout.fractionAt(one.from()),
-                                                timelineLayout.fractionAt(one.to()),
-                                                toneOf(one.paint()),
-                                                one.labels()))
-                                        .toList()))
-                        .toList(),
-                timelineLayout.ticks().stream()
-                        .map(tick -> Tick.of(timelineLayout.fractionAt(tick.x()), tick.label()))
-                        .toList(),
-                timelineLayout.altText());
+        var layout = QuorumPicture.sketch(run);
+        var tracks = new ArrayList<Track>();
+        for (var lane : layout.lanes()) {
+            var bars = lane.stretches().stream()
+                    .map(one -> Bar.of(
+                            layout.fractionAt(one.from()),
+                            layout.fractionAt(one.to()),
+                            toneOf(one.paint()),
+                            one.labels()));
+            tracks.add(new Track(lane.name(), bars.toList()));
+        }
+        var ticks = layout.ticks().stream().map(tick -> Tick.of(layout.fractionAt(tick.x()), tick.label()));
+        return new TimelineView(tracks, ticks.toList(), layout.altText());
     }
 
     private static String toneOf(FillStyle fillStyle) {

@@ -53,7 +53,7 @@ public final class WebSite {
 
     /// What the pages are made from.
     public record Sources(
-            WatchStatus board, AuditRecord journal, RunFormatter texts, Redactor redaction, Clock clock) {}
+            WatchStatus watch, AuditRecord auditRecord, RunFormatter texts, Redactor redaction, Clock clock) {}
 
     /// A page that only says something.
     record MessagePage(String title, List<RichText> lines) {}
@@ -78,7 +78,7 @@ public final class WebSite {
         pageAuthenticator = new PageAuthenticator(settings, sessions);
         secretMask = new SecretMask(sources.redaction());
         templates = new PageTemplates(secretMask);
-        index = new RunIndex(sources.journal(), secretMask, sources.clock());
+        index = new RunIndex(sources.auditRecord(), secretMask, sources.clock());
     }
 
     public SignInLinks entrance() {
@@ -95,11 +95,7 @@ public final class WebSite {
                 .get(AuditRecordPage.CSV, requireLogin(this::serveCsv))
                 .get(PageAuthenticator.LOGIN, requireHostName(this::serveLogin))
                 .post(PageAuthenticator.LOGIN, requireHostName(this::signIn))
-                .post(
-                        "/logout",
-                        requireHostName(call -> PageAuthenticator.isFromOwnPage(call)
-                                ? pageAuthenticator.signOut(call)
-                                : crossSiteReply()));
+                .post("/logout", requireHostName(this::signOut));
     }
 
     /// For a bot that does not lead. Its page keeps refreshing, so that an unattended display recovers.
@@ -144,11 +140,8 @@ public final class WebSite {
             }
         } catch (AuditRecord.StoreException e) {
             LOG.warn("a page could not read the record: {}", e.getMessage());
-            return retryReply(
-                    templates,
-                    call,
-                    "I cannot read my record",
-                    "My own database (not etcd's) failed. My log says why.");
+            var why = "My own database (not etcd's) failed. My log says why.";
+            return retryReply(templates, call, "I cannot read my record", why);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -156,19 +149,13 @@ public final class WebSite {
     }
 
     private HttpReply signInPrompt(HttpCall call) {
-        return pageAuthenticator
-                .proxyLogin(call)
-                .map(login -> messageReply(
-                        403,
-                        "I do not know you",
-                        "Your proxy has signed you in as " + login + ". My configuration has no such person.",
-                        "Ask whoever runs me to add you."))
-                .orElseGet(() -> pageAuthenticator.rememberTarget(
-                        call,
-                        messageReply(
-                                403,
-                                "Sign in from your chat",
-                                "Say `page` to me in your cluster's room. I answer with a link that only you see.")));
+        var login = pageAuthenticator.proxyLogin(call);
+        if (login.isPresent()) {
+            var why = "Your proxy has signed you in as " + login.get() + ". My configuration has no such person.";
+            return messageReply(403, "I do not know you", why, "Ask whoever runs me to add you.");
+        }
+        var how = "Say `page` to me in your cluster's room. I answer with a link that only you see.";
+        return pageAuthenticator.rememberTarget(call, messageReply(403, "Sign in from your chat", how));
     }
 
     private HttpReply serveLogin(HttpCall call) {
@@ -190,6 +177,10 @@ public final class WebSite {
                 .orElseGet(this::expiredLinkReply);
     }
 
+    private HttpReply signOut(HttpCall call) {
+        return PageAuthenticator.isFromOwnPage(call) ? pageAuthenticator.signOut(call) : crossSiteReply();
+    }
+
     private HttpReply expiredLinkReply() {
         return messageReply(
                 403,
@@ -204,31 +195,28 @@ public final class WebSite {
 
     private HttpReply serveOverview(HttpCall call, Viewer viewer) {
         var now = sources.clock().now();
-        var page = OverviewPage.of(sources.board(), viewer, call, now);
-        return templates.render(
-                200,
-                "overview",
-                PageFrame.of(page.title(), viewer, now).withAutoRefresh(WATCH, page.self(), call),
-                page);
+        var page = OverviewPage.of(sources.watch(), viewer, call, now);
+        var frame = PageFrame.of(page.title(), viewer, now).withAutoRefresh(WATCH, page.self(), call);
+        return templates.render(200, "overview", frame, page);
     }
 
     private HttpReply serveCluster(HttpCall call, Viewer viewer) {
-        return viewer.findCluster(call.lastSegment())
-                .flatMap(sources.board()::cluster)
-                .map(view -> {
-                    var name = view.inventory().name();
-                    var runs = index.find(index.listIds(Optional.of(name)), _ -> true, RUNS_OF_A_CLUSTER, LONGEST_WAIT);
-                    var now = sources.clock().now();
-                    var frame = PageFrame.of(name + ": " + view.state().word(), viewer, now)
-                            .withAutoRefresh(WATCH, SiteLink.to(SiteLink.to(name)), call);
-                    return templates.render(200, "cluster", frame, ClusterPage.of(view, runs.runs(), now));
-                })
-                .orElseGet(() -> notFoundReply("cluster", viewer));
+        var found = viewer.findCluster(call.lastSegment()).flatMap(sources.watch()::cluster);
+        if (found.isEmpty()) {
+            return notFoundReply("cluster", viewer);
+        }
+        var view = found.get();
+        var name = view.inventory().name();
+        var runs = index.find(index.listIds(Optional.of(name)), _ -> true, RUNS_OF_A_CLUSTER, LONGEST_WAIT);
+        var now = sources.clock().now();
+        var frame = PageFrame.of(name + ": " + view.state().word(), viewer, now)
+                .withAutoRefresh(WATCH, SiteLink.to(SiteLink.to(name)), call);
+        return templates.render(200, "cluster", frame, ClusterPage.of(view, runs.runs(), now));
     }
 
     private HttpReply serveRun(HttpCall call, Viewer viewer) {
         var entries = call.lastSegment().matches("[A-Za-z0-9-]{1,64}")
-                ? sources.journal().entries(new RunId(call.lastSegment()))
+                ? sources.auditRecord().entries(new RunId(call.lastSegment()))
                 : List.<RunEntry>of();
         if (entries.isEmpty()) {
             return notFoundReply("run", viewer);
@@ -251,11 +239,8 @@ public final class WebSite {
             default -> {
                 var page = RunPage.of(entries, cluster, sources.texts(), secretMask);
                 var frame = frameFor(CardHeadline.capitalize(page.badge().label()) + ": " + page.title(), viewer);
-                yield templates.render(
-                        200,
-                        "run",
-                        page.over() ? frame : frame.withAutoRefresh(RUN, SiteLink.to(page.href()), call),
-                        page);
+                var shown = page.over() ? frame : frame.withAutoRefresh(RUN, SiteLink.to(page.href()), call);
+                yield templates.render(200, "run", shown, page);
             }
         };
     }
@@ -284,28 +269,20 @@ public final class WebSite {
 
     /// The same answer whether it does not exist or is somebody else's.
     private HttpReply notFoundReply(String thing, Viewer viewer) {
-        var message = new MessagePage(
-                "Your rooms have no such " + thing,
-                List.of(RichText.of(
-                        viewer.hasSession()
-                                ? "If it belongs to another room, say `page` there and open that link in this browser."
-                                : "If it belongs to another room, ask whoever runs me for that room.")));
+        var advice = viewer.hasSession()
+                ? "If it belongs to another room, say `page` there and open that link in this browser."
+                : "If it belongs to another room, ask whoever runs me for that room.";
+        var message = new MessagePage("Your rooms have no such " + thing, List.of(RichText.of(advice)));
         return templates.render(404, "message", frameFor(message.title(), viewer), message);
     }
 
     private HttpReply messageReply(int status, String title, String... lines) {
-        return templates.render(
-                status,
-                "message",
-                PageFrame.signedOut(title),
-                new MessagePage(title, Stream.of(lines).map(RichText::of).toList()));
+        var message = new MessagePage(title, Stream.of(lines).map(RichText::of).toList());
+        return templates.render(status, "message", PageFrame.signedOut(title), message);
     }
 
     private static HttpReply retryReply(PageTemplates templates, HttpCall call, String title, String line) {
-        return templates.render(
-                503,
-                "message",
-                PageFrame.signedOut(title).withAutoRefresh(WATCH, SiteLink.to("/"), call),
-                new MessagePage(title, List.of(RichText.of(line))));
+        var frame = PageFrame.signedOut(title).withAutoRefresh(WATCH, SiteLink.to("/"), call);
+        return templates.render(503, "message", frame, new MessagePage(title, List.of(RichText.of(line))));
     }
 }

@@ -65,10 +65,8 @@ public final class AlertmanagerClient implements Pager {
             return request.header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body));
         });
         // A proxy's login page, or another program, says 200 too.
-        if (answer.headers()
-                .firstValue("Content-Type")
-                .filter(type -> type.toLowerCase(Locale.ROOT).contains("html"))
-                .isPresent()) {
+        var type = answer.headers().firstValue("Content-Type").orElse("");
+        if (type.toLowerCase(Locale.ROOT).contains("html")) {
             throw new IOException(server() + " answers with a web page, not as Alertmanager's API");
         }
     }

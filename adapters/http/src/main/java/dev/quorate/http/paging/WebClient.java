@@ -94,9 +94,8 @@ public final class WebClient implements AutoCloseable {
         } else if (cause instanceof ConnectException) {
             what = " takes no connection";
         } else {
-            what = " fails: "
-                    + Objects.requireNonNullElse(
-                            cause.getMessage(), cause.getClass().getSimpleName());
+            var type = cause.getClass().getSimpleName();
+            what = " fails: " + Objects.requireNonNullElse(cause.getMessage(), type);
         }
         return new IOException(describeServer(url) + what, cause);
     }

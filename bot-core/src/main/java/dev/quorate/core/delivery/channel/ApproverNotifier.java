@@ -57,15 +57,11 @@ final class ApproverNotifier<M> {
             return Optional.empty();
         }
         var members = approversToMention(card, asked.map(CommandOrigin::user));
-        return members.isEmpty()
-                        || !chatCaller.wallTime().isBefore(card.request().expires())
-                ? Optional.empty()
-                : postOnce(
-                        "called",
-                        card,
-                        () -> rendering.renderMention(card, members),
-                        MessageKey.of(entry, "call"),
-                        written);
+        if (members.isEmpty() || isExpired(card)) {
+            return Optional.empty();
+        }
+        var key = MessageKey.of(entry, "call");
+        return postOnce("called", card, () -> rendering.renderMention(card, members), key, written);
     }
 
     /// Sends the reminders that are due. Returns the time of the next turn.
@@ -91,16 +87,17 @@ final class ApproverNotifier<M> {
     private Optional<Instant> remind(Card card) {
         var asker = channelMetadata.requesterOf(card.run());
         var members = approversToMention(card, asker);
-        return members.isEmpty()
-                        || !chatCaller.wallTime().isBefore(card.request().expires())
-                        || channelMetadata.threadRoot(card.run()).isEmpty()
-                ? Optional.empty()
-                : postOnce(
-                        "reminded",
-                        card,
-                        () -> rendering.renderReminder(card, members),
-                        MessageKey.of(0, "reminder " + card.run()),
-                        reminderTime(card));
+        if (members.isEmpty()
+                || isExpired(card)
+                || channelMetadata.threadRoot(card.run()).isEmpty()) {
+            return Optional.empty();
+        }
+        var key = MessageKey.of(0, "reminder " + card.run());
+        return postOnce("reminded", card, () -> rendering.renderReminder(card, members), key, reminderTime(card));
+    }
+
+    private boolean isExpired(Card card) {
+        return !chatCaller.wallTime().isBefore(card.request().expires());
     }
 
     private Optional<Instant> postOnce(String what, Card card, Supplier<M> message, MessageKey key, Instant written) {

@@ -28,14 +28,12 @@ final class BacklogReport<M> {
 
         static Optional<Delay> parse(String stored) {
             var part = stored.split(" ", -1);
-            return part.length == 5
-                    ? Optional.of(new Delay(
-                            Instant.parse(part[0]),
-                            Instant.parse(part[1]),
-                            Long.parseLong(part[2]),
-                            Long.parseLong(part[3]),
-                            part[4]))
-                    : Optional.empty();
+            if (part.length != 5) {
+                return Optional.empty();
+            }
+            var from = Instant.parse(part[0]);
+            var to = Instant.parse(part[1]);
+            return Optional.of(new Delay(from, to, Long.parseLong(part[2]), Long.parseLong(part[3]), part[4]));
         }
     }
 
@@ -85,12 +83,9 @@ final class BacklogReport<M> {
         }
         var now = gap.get();
         var thread = now.thread().equals("-") ? Optional.<String>empty() : Optional.of(now.thread());
+        var key = MessageKey.of(now.entry(), "gap");
         return switch (chatCaller.post(
-                thread,
-                false,
-                () -> rendering.renderText(describeDelay(now)),
-                MessageKey.of(now.entry(), "gap"),
-                now.from())) {
+                thread, false, () -> rendering.renderText(describeDelay(now)), key, now.from())) {
             case Result.Done<PostedMessage> _ -> finish();
             case Result.Later<PostedMessage>(var pause) -> chatCaller.after(pause);
             case Result.Refused<PostedMessage> no -> {

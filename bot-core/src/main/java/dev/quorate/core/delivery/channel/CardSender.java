@@ -100,12 +100,9 @@ final class CardSender<M> {
         }
         var inThread = channelMetadata.originOf(card.place).flatMap(CommandOrigin::cardIn);
         channelMetadata.registerPlan(card.newest);
-        var posted = chatCaller.post(
-                inThread,
-                inThread.isPresent(),
-                () -> renderSafely(card.newest),
-                MessageKey.of(card.first),
-                card.written);
+        var key = MessageKey.of(card.first);
+        var posted =
+                chatCaller.post(inThread, inThread.isPresent(), () -> renderSafely(card.newest), key, card.written);
         return switch (posted) {
             case Result.Done<PostedMessage>(var sent) -> {
                 storePosted(card, sent, inThread);
@@ -213,12 +210,8 @@ final class CardSender<M> {
             when no.reach() == Result.Scope.UNCLEAR ->
                 isRefused ? retryTime(card, no).orElseGet(() -> markShown(card)) : markRefused(card, no.error());
             case Result.Refused<String> no -> {
-                LOG.error(
-                        "{} refused the edit of the card of {}: {}. {}",
-                        chat,
-                        card.newest.run(),
-                        no.error(),
-                        no.whatToDo());
+                var run = card.newest.run();
+                LOG.error("{} refused the edit of the card of {}: {}. {}", chat, run, no.error(), no.whatToDo());
                 yield repostCard(card);
             }
         };

@@ -161,7 +161,7 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
     /// Returns the metadata that the adapter needs for a card posted as `at`, in a thread that begins at `root`.
     Map<String, String> cardMetadata(Card card, Place asked, String at, String root) {
         var metadata = new HashMap<String, String>();
-        originOf(asked).ifPresent(spot -> metadata.put("asker/" + card.run(), spot.user()));
+        originOf(asked).ifPresent(origin -> metadata.put("asker/" + card.run(), origin.user()));
         metadata.put(cardKey(card.run()), withChannel(at));
         metadata.put(rootKey(card.run()), withChannel(root));
         metadata.put(threadKey(channel, root), card.run().value());

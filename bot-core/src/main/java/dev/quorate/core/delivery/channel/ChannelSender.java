@@ -134,8 +134,8 @@ public final class ChannelSender<M> {
                     logs.endLogs(run.run(), entry.number());
                 }
                 if (run.state().isOver()) {
-                    waiting.addLast(
-                            new Item.Attachments(run.run(), chatCaller.deadlineAfter(SUMMARY_WAITS, entry.at())));
+                    var until = chatCaller.deadlineAfter(SUMMARY_WAITS, entry.at());
+                    waiting.addLast(new Item.Attachments(run.run(), until));
                 }
                 waiting.addLast(new Item.Line(entry));
             }

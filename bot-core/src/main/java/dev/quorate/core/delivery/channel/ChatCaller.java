@@ -105,16 +105,11 @@ public final class ChatCaller<M> {
         }
         var since = unconfirmed.maybePostedSince(key, written);
         if (since.isPresent()) {
-            var looked = readBack(
-                    thread,
-                    since.get(),
-                    written,
-                    ownMessage -> ownMessage.key().filter(key::isSameMessage).isPresent());
+            Predicate<OwnMessage> hasKey =
+                    own -> own.key().filter(key::isSameMessage).isPresent();
+            var lookup = readBack(thread, since.get(), written, hasKey);
             var answer = settle(
-                    key,
-                    looked,
-                    ownMessage ->
-                            new PostedMessage(ownMessage.id(), ownMessage.key().orElse(key), true));
+                    key, lookup, own -> new PostedMessage(own.id(), own.key().orElse(key), true));
             if (answer.isPresent()) {
                 return answer.get();
             }
@@ -174,12 +169,8 @@ public final class ChatCaller<M> {
                 .maybePostedSince(key, written)
                 .or(() -> Optional.of(wallTime()).filter(_ -> uploads.isFailing()));
         if (since.isPresent()) {
-            var looked = readBack(
-                    file.thread(),
-                    since.get(),
-                    written,
-                    ownMessage -> ownMessage.fileTitles().contains(file.title()));
-            var answer = settle(key, looked, OwnMessage::id);
+            Predicate<OwnMessage> hasFile = own -> own.fileTitles().contains(file.title());
+            var answer = settle(key, readBack(file.thread(), since.get(), written, hasFile), OwnMessage::id);
             if (answer.isPresent()) {
                 return answer.get();
             }
@@ -226,10 +217,10 @@ public final class ChatCaller<M> {
     /// Treats a refused read as "not found": posting twice is better than not posting.
     private Certain<Optional<OwnMessage>> readBack(
             Optional<String> thread, Instant since, Instant written, Predicate<OwnMessage> wanted) {
-        if (!limits.looks().tryTake(now())) {
-            return retryAt(limits.looks().freeAt(now()));
+        if (!limits.reads().tryTake(now())) {
+            return retryAt(limits.reads().freeAt(now()));
         }
-        return switch (resolveOutcome(api.readBack(channel, thread, since), limits.looks(), written)) {
+        return switch (resolveOutcome(api.readBack(channel, thread, since), limits.reads(), written)) {
             case Result.Done<List<OwnMessage>>(var there) ->
                 new Result.Done<>(there.stream().filter(wanted).findFirst());
             case Result.Later<List<OwnMessage>>(var pause) -> new Result.Later<>(pause);

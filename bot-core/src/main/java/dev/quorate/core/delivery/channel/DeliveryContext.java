@@ -16,7 +16,7 @@ import java.util.function.Function;
 public record DeliveryContext<M>(
         ChatClient<M> api,
         Outbox outbox,
-        AuditRecord journal,
+        AuditRecord auditRecord,
         HostOutputSpool spool,
         ChatRenderer<M> rendering,
         Function<Request, List<String>> approvers,

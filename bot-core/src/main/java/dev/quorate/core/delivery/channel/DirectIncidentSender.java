@@ -48,10 +48,8 @@ public final class DirectIncidentSender<M> implements IncidentSender.MessageIds 
         for (var next = arrived.poll(); next != null; next = arrived.poll()) {
             // Chats recognize a message by its number. The outbox counts from a much later date.
             number = Math.max(number + 1, chatCaller.wallTime().toEpochMilli());
-            incidents.add(
-                    new Outbox.OutboxEntry(
-                            number, chatCaller.wallTime(), new Outbox.Outgoing(next.place(), next.incident())),
-                    next.incident());
+            var outgoing = new Outbox.Outgoing(next.place(), next.incident());
+            incidents.add(new Outbox.OutboxEntry(number, chatCaller.wallTime(), outgoing), next.incident());
         }
         return chatCaller.now().isBefore(chatCaller.pausedUntil()) ? chatCaller.pausedUntil() : incidents.sendNext();
     }

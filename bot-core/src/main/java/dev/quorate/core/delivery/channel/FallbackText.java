@@ -21,11 +21,10 @@ final class FallbackText {
         return switch (notice) {
             case Notice.StepChanged step ->
                 "Plan " + step.plan() + ", " + step.mark() + ": " + step.state().label() + ".";
+            case Notice.RunChanged run
+            when run.state() == RunState.DENIED -> "Plan " + run.plan() + ": ended without a change.";
             case Notice.RunChanged run ->
-                "Plan " + run.plan() + ": "
-                        + (run.state() == RunState.DENIED
-                                ? "ended without a change"
-                                : run.state().label()) + ".";
+                "Plan " + run.plan() + ": " + run.state().label() + ".";
             case Notice.VoteCast vote ->
                 "A vote on plan " + vote.plan() + (vote.counted() ? " counts." : " does not count.");
             case Notice.HealthSeen seen -> seen.healthy() ? "The cluster is healthy." : "The cluster is not healthy.";

@@ -43,10 +43,8 @@ final class HostLogSender<M> {
     /// After a restart, the end of a step may already be posted while its log is not.
     private PendingHostLog startLog(OutboxEntry entry, Notice.HostLines output) {
         var log = new PendingHostLog(entry, output);
-        var onItsWay = channelMetadata
-                .pendingLogFile(output.run())
-                .map(LogFileRange::upTo)
-                .orElse(0L);
+        var uploading = channelMetadata.pendingLogFile(output.run());
+        var onItsWay = uploading.map(LogFileRange::upTo).orElse(0L);
         var over = entry.number() < onItsWay ? onItsWay : channelMetadata.lastStepEnd(output.run());
         if (entry.number() < over) {
             log.end(over);

@@ -47,14 +47,9 @@ final class IncidentSender<M> {
     }
 
     void add(OutboxEntry entry, Notice.Incident incident) {
-        pending.merge(
-                incident.id(),
-                new Pending(incident, List.of(entry.number()), entry.at()),
-                (old, next) -> new Pending(
-                        incident,
-                        Stream.concat(old.entries().stream(), next.entries().stream())
-                                .toList(),
-                        old.firstWritten()));
+        var old = pending.getOrDefault(incident.id(), new Pending(incident, List.of(), entry.at()));
+        var entries = Stream.concat(old.entries().stream(), Stream.of(entry.number()));
+        pending.put(incident.id(), new Pending(incident, entries.toList(), old.firstWritten()));
     }
 
     /// Returns the time of the next turn.

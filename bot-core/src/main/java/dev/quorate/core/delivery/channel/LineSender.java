@@ -15,12 +15,12 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,11 +94,9 @@ final class LineSender<M> {
                 yield chatCaller.now();
             }
             case Result.Refused<Boolean> no -> {
+                var number = entry.number();
                 LOG.error(
-                        "outbox entry {} is set aside, nobody was told it: {}. {}",
-                        entry.number(),
-                        no.error(),
-                        no.whatToDo());
+                        "outbox entry {} is set aside, nobody was told it: {}. {}", number, no.error(), no.whatToDo());
                 yield markDelivered(List.of(entry), Optional.empty());
             }
         };
@@ -108,14 +106,10 @@ final class LineSender<M> {
         var thread = channelMetadata.threadFor(entry.outgoing().place(), noticeOf(entry));
         var rendered = render(entry);
         if (alreadySent.isEmpty()) {
+            var mayShare = rendered.file().isEmpty() && !isSummary(entry);
             var until = refused.isPresent()
                     ? postFallback(entry, thread)
-                    : postBatch(
-                            entry,
-                            first,
-                            rendered.message(),
-                            thread,
-                            rendered.file().isEmpty() && !isSummary(entry));
+                    : postBatch(entry, first, rendered.message(), thread, mayShare);
             if (until.isPresent()) {
                 return until.get();
             }
@@ -127,11 +121,8 @@ final class LineSender<M> {
             }
         }
         var carried = alreadySent.map(sent -> sent.key().with()).orElse(List.of());
-        return markDelivered(
-                first.stream()
-                        .filter(one -> one.number() == entry.number() || carried.contains(one.number()))
-                        .toList(),
-                thread);
+        var delivered = first.stream().filter(one -> one.number() == entry.number() || carried.contains(one.number()));
+        return markDelivered(delivered.toList(), thread);
     }
 
     /// Posts the message. Returns empty once it is posted, otherwise the time of the next turn.
@@ -181,10 +172,10 @@ final class LineSender<M> {
     /// it is given up in a chat that takes no files.
     private Optional<Instant> uploadFile(OutboxEntry entry, TextAttachment file, Optional<String> thread) {
         var root = thread.or(() -> alreadySent.map(PostedMessage::id));
-        var upload = new Upload(
-                chatCaller.channel(), root, file.fileName(), file.title() + " (" + entry.number() + ")", "", "");
-        return switch (chatCaller.upload(
-                upload, FileBody.of(file.text()), MessageKey.of(entry.number(), "file"), entry.at())) {
+        var title = file.title() + " (" + entry.number() + ")";
+        var upload = new Upload(chatCaller.channel(), root, file.fileName(), title, "", "");
+        var key = MessageKey.of(entry.number(), "file");
+        return switch (chatCaller.upload(upload, FileBody.of(file.text()), key, entry.at())) {
             case Result.Done<String> _ -> Optional.empty();
             case Result.Later<String> _
             when chatCaller.areUploadsBlocked() -> {
@@ -215,11 +206,8 @@ final class LineSender<M> {
                 if (until.isPresent()) {
                     refused = Optional.empty();
                 } else {
-                    LOG.error(
-                            "outbox entry {} is set aside, {}; it said: {}",
-                            entry.number(),
-                            no.error(),
-                            noticeOf(entry).text());
+                    var text = noticeOf(entry).text();
+                    LOG.error("outbox entry {} is set aside, {}; it said: {}", entry.number(), no.error(), text);
                 }
                 yield until;
             }
@@ -282,16 +270,14 @@ final class LineSender<M> {
             return List.of();
         }
         return called.computeIfAbsent(entry.number(), _ -> {
-            var entries = context.journal().entries(run);
-            return Stream.concat(
-                            channelMetadata.requesterOf(run).stream(),
-                            entries.isEmpty()
-                                    ? Stream.empty()
-                                    : RunProgress.of(entries)
-                                            .accountsIn(context.dialect().chat())
-                                            .stream())
-                    .distinct()
-                    .toList();
+            var entries = context.auditRecord().entries(run);
+            var users = new LinkedHashSet<String>();
+            channelMetadata.requesterOf(run).ifPresent(users::add);
+            if (!entries.isEmpty()) {
+                users.addAll(
+                        RunProgress.of(entries).accountsIn(context.dialect().chat()));
+            }
+            return List.copyOf(users);
         });
     }
 

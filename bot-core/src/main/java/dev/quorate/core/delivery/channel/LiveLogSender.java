@@ -53,12 +53,10 @@ record LiveLogSender<M>(
     private Instant postOrEdit(PendingHostLog log, M message, int reserve) {
         var tail = threads.liveLogMessage(log.name());
         var thread = threads.threadRoot(log.about().run());
+        var key = MessageKey.of(log.firstEntry(), "tail");
         return tail.isPresent()
                 ? afterEdit(log, sender.update(tail.get(), () -> message, reserve, log.newest()))
-                : afterPost(
-                        log,
-                        sender.post(
-                                thread, false, () -> message, MessageKey.of(log.firstEntry(), "tail"), log.begun()));
+                : afterPost(log, sender.post(thread, false, () -> message, key, log.begun()));
     }
 
     private Instant afterEdit(PendingHostLog log, Result.Certain<String> result) {

@@ -15,9 +15,9 @@ record LogFileRange(long first, long upTo, boolean isAlone) {
     /// Parses a metadata value. Returns empty if no upload is in progress.
     static Optional<LogFileRange> parse(String stored) {
         var part = stored.split(" ", -1);
-        return part.length == 3
-                ? Optional.of(
-                        new LogFileRange(Long.parseLong(part[0]), Long.parseLong(part[1]), part[2].equals("alone")))
-                : Optional.empty();
+        if (part.length != 3) {
+            return Optional.empty();
+        }
+        return Optional.of(new LogFileRange(Long.parseLong(part[0]), Long.parseLong(part[1]), part[2].equals("alone")));
     }
 }

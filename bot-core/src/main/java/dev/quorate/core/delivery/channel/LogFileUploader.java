@@ -99,20 +99,13 @@ final class LogFileUploader<M> {
         var ofRun = over.stream()
                 .filter(log -> log.about().run().equals(first.about().run()))
                 .toList();
-        var logFileRange = known.flatMap(this::findStoredRange).orElseGet(() -> chooseRange(ofRun));
-        return logFileRange.isAlone()
-                ? alone(first, logFileRange)
-                : combinedUpload(
-                        ofRun.stream()
-                                .filter(log -> log.overAt() <= logFileRange.upTo())
-                                .toList(),
-                        logFileRange);
+        var range = known.flatMap(this::findStoredRange).orElseGet(() -> chooseRange(ofRun));
+        var inRange = ofRun.stream().filter(log -> log.overAt() <= range.upTo());
+        return range.isAlone() ? alone(first, range) : combinedUpload(inRange.toList(), range);
     }
 
     private Optional<LogFileRange> findStoredRange(PendingHostLog log) {
-        return channelMetadata
-                .pendingLogFile(log.about().run())
-                .filter(logFileRange -> logFileRange.first() == log.firstEntry());
+        return channelMetadata.pendingLogFile(log.about().run()).filter(range -> range.first() == log.firstEntry());
     }
 
     /// Decides which of these logs share one file. A log that was shown live gets its own, because it already has a
@@ -128,9 +121,9 @@ final class LogFileUploader<M> {
                     .max()
                     .orElse(0);
         }
-        var logFileRange = new LogFileRange(first.firstEntry(), upTo == 0 ? first.overAt() : upTo, upTo == 0);
-        channelMetadata.store(Map.of("file/" + first.about().run(), logFileRange.toMetadata()));
-        return logFileRange;
+        var range = new LogFileRange(first.firstEntry(), upTo == 0 ? first.overAt() : upTo, upTo == 0);
+        channelMetadata.store(Map.of("file/" + first.about().run(), range.toMetadata()));
+        return range;
     }
 
     /// Returns the outbox entry at which the file stops. The step that it ended is left out, for all of its hosts.
@@ -147,7 +140,7 @@ final class LogFileUploader<M> {
         return Long.MAX_VALUE;
     }
 
-    private PendingUpload<M> alone(PendingHostLog log, LogFileRange logFileRange) {
+    private PendingUpload<M> alone(PendingHostLog log, LogFileRange range) {
         var dialect = context.dialect();
         var text = new LogFileContent(
                 log.readPieces(context),
@@ -156,24 +149,20 @@ final class LogFileUploader<M> {
                 dialect.limits().largestFile());
         return new PendingUpload<>(
                 List.of(log),
-                logFileRange,
+                range,
                 Optional.empty(),
                 rendering.renderExcerpt(log.about(), log.excerptLines(), log.lineCount()),
                 Optional.of(text),
                 rendering.describeLogFile(log.about(), log.lineCount(), text.sha256()));
     }
 
-    private PendingUpload<M> combinedUpload(List<PendingHostLog> logs, LogFileRange logFileRange) {
+    private PendingUpload<M> combinedUpload(List<PendingHostLog> logs, LogFileRange range) {
         List<HostJournal> output =
                 logs.stream().map(log -> log.readAllLines(context)).toList();
         var rendered = rendering.renderLateLogs(output);
-        return new PendingUpload<>(
-                logs,
-                logFileRange,
-                Optional.of(rendered.message()),
-                rendered.message(),
-                Optional.empty(),
-                rendered.file().orElseThrow());
+        var message = rendered.message();
+        var document = rendered.file().orElseThrow();
+        return new PendingUpload<>(logs, range, Optional.of(message), message, Optional.empty(), document);
     }
 
     /// Posts the message for late journals. Returns empty if it is posted or never will be.
@@ -184,23 +173,17 @@ final class LogFileUploader<M> {
             return Optional.empty();
         }
         var key = MessageKey.of(file.extent().first(), "late");
-        return switch (chatCaller.post(
-                channelMetadata.threadRoot(file.run()),
-                false,
-                () -> message,
-                key,
-                file.first().begun())) {
-            case Result.Done<PostedMessage> _ -> {
-                channelMetadata.store(Map.of(metadataKey, value));
-                yield Optional.of(chatCaller.now());
-            }
-            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
-            case Result.Refused<PostedMessage> no -> {
-                LOG.error("the late journals of {} are a file alone: {}", file.run(), no.error());
-                channelMetadata.store(Map.of(metadataKey, value));
-                yield Optional.of(chatCaller.now());
-            }
-        };
+        var thread = channelMetadata.threadRoot(file.run());
+        var posted =
+                chatCaller.post(thread, false, () -> message, key, file.first().begun());
+        if (posted instanceof Result.Later<PostedMessage>(var pause)) {
+            return Optional.of(chatCaller.after(pause));
+        }
+        if (posted instanceof Result.Refused<PostedMessage> no) {
+            LOG.error("the late journals of {} are a file alone: {}", file.run(), no.error());
+        }
+        channelMetadata.store(Map.of(metadataKey, value));
+        return Optional.of(chatCaller.now());
     }
 
     private Instant upload(PendingUpload<M> file, Consumer<List<PendingHostLog>> done) {
@@ -208,25 +191,17 @@ final class LogFileUploader<M> {
             current = Optional.empty();
             return chatCaller.now();
         }
-        var textAttachment = file.document();
+        var name = file.document().fileName();
         var first = file.extent().first();
-        var upload = new Upload(
-                chatCaller.channel(),
-                channelMetadata.threadRoot(file.run()),
-                textAttachment.fileName(),
-                textAttachment.title() + " (from " + first + ")",
-                "",
-                "");
-        return switch (chatCaller.upload(
-                upload, file.body(), MessageKey.of(first, "log"), file.first().begun())) {
+        var title = file.document().title() + " (from " + first + ")";
+        var upload = new Upload(chatCaller.channel(), channelMetadata.threadRoot(file.run()), name, title, "", "");
+        var key = MessageKey.of(first, "log");
+        return switch (chatCaller.upload(upload, file.body(), key, file.first().begun())) {
             case Result.Done<String> _ -> markDelivered(file, done);
             case Result.Later<String>(var pause) -> chatCaller.after(pause);
             case Result.Refused<String> no -> {
-                LOG.error(
-                        "{} refused the file {}: {}. Its lines are in the record.",
-                        context.dialect().name(),
-                        textAttachment.fileName(),
-                        no.error());
+                var chat = context.dialect().name();
+                LOG.error("{} refused the file {}: {}. Its lines are in the record.", chat, name, no.error());
                 yield markDelivered(file, done);
             }
         };

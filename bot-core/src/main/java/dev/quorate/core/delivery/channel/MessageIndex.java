@@ -44,7 +44,7 @@ public interface MessageIndex {
     /// Whether all of the run's plan can be read in its channel: on its card, or in a file in the card's thread.
     boolean isShownWhole(RunId run);
 
-    /// Builds the index from the metadata that Outbox.delivered kept.
+    /// Builds the index from the metadata that `Outbox.markDelivered` kept.
     static MessageIndex of(Outbox outbox, String chat) {
         return new MessageIndex() {
             @Override

@@ -5,9 +5,7 @@ import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
-import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.OutputGapMarker;
-import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -58,12 +56,9 @@ final class PendingHostLog {
         newest = first.at();
     }
 
-    static String name(RunId run, Mark mark) {
-        return run + "/" + (mark.isUndo() ? "-" : "") + mark.step();
-    }
-
     String name() {
-        return name(about.run(), about.mark());
+        var mark = about.mark();
+        return about.run() + "/" + (mark.isUndo() ? "-" : "") + mark.step();
     }
 
     Notice.HostLines about() {
@@ -185,16 +180,17 @@ final class PendingHostLog {
             if (page.isEmpty()) {
                 break;
             }
-            page.stream()
-                    .filter(entry -> entry.number() <= lastEntry())
-                    .map(entry -> entry.outgoing().notice())
-                    .forEach(notice -> {
-                        if (notice instanceof Notice.HostLines output && belongsTo(output)) {
-                            all.add(new Piece.InOutbox(output.lines()));
-                        } else if (notice instanceof Notice.HostSpill(var shown, var slice) && belongsTo(shown)) {
-                            all.add(new Piece.InSpool(slice));
-                        }
-                    });
+            for (var entry : page) {
+                var notice = entry.outgoing().notice();
+                if (entry.number() > lastEntry()) {
+                    break;
+                }
+                if (notice instanceof Notice.HostLines output && belongsTo(output)) {
+                    all.add(new Piece.InOutbox(output.lines()));
+                } else if (notice instanceof Notice.HostSpill(var shown, var slice) && belongsTo(shown)) {
+                    all.add(new Piece.InSpool(slice));
+                }
+            }
             after = page.getLast().number();
         }
         return all;

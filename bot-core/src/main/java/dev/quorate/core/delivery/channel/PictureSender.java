@@ -37,7 +37,7 @@ public final class PictureSender<M> {
     PictureSender(ChatCaller<M> chatCaller, ChannelMetadata channelMetadata, DeliveryContext<M> context) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
-        auditRecord = context.journal();
+        auditRecord = context.auditRecord();
         chat = context.dialect().name();
     }
 
@@ -47,10 +47,7 @@ public final class PictureSender<M> {
 
     /// Whether the picture is posted, or never will be.
     boolean isSettled(RunId run) {
-        return channelMetadata
-                .get(metadataKey(run))
-                .filter(how -> !how.equals(OWED))
-                .isPresent();
+        return !channelMetadata.get(metadataKey(run)).orElse(OWED).equals(OWED);
     }
 
     void enqueue(RunId run) {
@@ -70,13 +67,9 @@ public final class PictureSender<M> {
     }
 
     private Instant uploadPicture(RunId run, PngImage picture, Instant ended) {
-        var upload = new Upload(
-                chatCaller.channel(),
-                channelMetadata.threadRoot(run),
-                picture.fileName(),
-                "Quorum through time, run " + run,
-                picture.altText(),
-                "");
+        var thread = channelMetadata.threadRoot(run);
+        var title = "Quorum through time, run " + run;
+        var upload = new Upload(chatCaller.channel(), thread, picture.fileName(), title, picture.altText(), "");
         var key = MessageKey.of(0, "picture " + run);
         return switch (chatCaller.upload(upload, FileBody.of(picture.png()), key, ended)) {
             case Result.Done<String> _ -> markSettled(run, "posted");
@@ -90,10 +83,11 @@ public final class PictureSender<M> {
 
     private static Optional<DrawnPicture> draw(RunId run, List<RunEntry> entries) {
         try {
-            return hasStarted(entries)
-                    ? Optional.of(new DrawnPicture(
-                            QuorumPicture.of(entries), entries.getLast().at()))
-                    : Optional.empty();
+            if (!hasStarted(entries)) {
+                return Optional.empty();
+            }
+            var ended = entries.getLast().at();
+            return Optional.of(new DrawnPicture(QuorumPicture.of(entries), ended));
         } catch (RuntimeException e) {
             LOG.error("no picture of {}", run, e);
             return Optional.empty();

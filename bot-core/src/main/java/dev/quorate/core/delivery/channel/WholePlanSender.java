@@ -111,16 +111,11 @@ final class WholePlanSender<M> {
     }
 
     private Optional<Instant> uploadPlan(Card card, long entry, Instant written) {
-        var textAttachment = FullPlanLayout.toAttachment(card);
-        var file = new Upload(
-                chatCaller.channel(),
-                channelMetadata.threadRoot(card.run()),
-                textAttachment.fileName(),
-                fileTitle(card, entry),
-                "",
-                "All of plan " + shortDigest(card) + ", which its card cannot show. Read it before you approve.");
-        return switch (chatCaller.upload(
-                file, FileBody.of(textAttachment.text()), MessageKey.of(entry, "whole"), written)) {
+        var plan = FullPlanLayout.toAttachment(card);
+        var thread = channelMetadata.threadRoot(card.run());
+        var comment = "All of plan " + shortDigest(card) + ", which its card cannot show. Read it before you approve.";
+        var file = new Upload(chatCaller.channel(), thread, plan.fileName(), fileTitle(card, entry), "", comment);
+        return switch (chatCaller.upload(file, FileBody.of(plan.text()), MessageKey.of(entry, "whole"), written)) {
             case Result.Done<String> _ -> {
                 remember(card.run(), new PlanVisibility.Sent(entry));
                 awaited.put(card.run(), chatCaller.now());
@@ -140,11 +135,9 @@ final class WholePlanSender<M> {
     }
 
     private Instant markRefused(Card card, Result.Refused<?> no) {
-        LOG.error(
-                "plan {} can be approved from another chat only: it was refused here, {}. {}",
-                card.request().plan().digest(),
-                no.error(),
-                no.whatToDo());
+        var digest = card.request().plan().digest();
+        var text = "plan {} can be approved from another chat only: it was refused here, {}. {}";
+        LOG.error(text, digest, no.error(), no.whatToDo());
         refused.put(card.run(), no.error());
         remember(card.run(), new PlanVisibility.Nowhere());
         return chatCaller.now();
@@ -220,12 +213,8 @@ final class WholePlanSender<M> {
                 dialect.name() + " refused the file with all of plan " + shortDigest(card) + ", " + error
                         + ". So no approval counts here: read and approve it in another chat of this cluster, a"
                         + " terminal for example.");
-        return switch (chatCaller.post(
-                channelMetadata.threadRoot(card.run()),
-                false,
-                () -> words,
-                MessageKey.of(entry, "unreadable"),
-                written)) {
+        var key = MessageKey.of(entry, "unreadable");
+        return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, () -> words, key, written)) {
             case Result.Done<PostedMessage>(var sent) -> {
                 channelMetadata.store(Map.of(metadataKey, channelMetadata.withChannel(sent.id())));
                 yield clearRefusal(card);

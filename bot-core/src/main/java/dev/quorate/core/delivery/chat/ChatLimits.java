@@ -6,10 +6,10 @@ import java.time.Duration;
 /// How often a chat may be called: our own budget, below what the vendor allows.
 ///
 /// - `posts`: messages, for each channel
-/// - `updates`, `looks`, `uploads`: edits, reads and files, over all channels
+/// - `updates`, `reads`, `uploads`: edits, history reads and files, over all channels
 /// - `largestFile`: bytes
 /// - `longestText`: how many characters fit in one message, in any layout
-public record ChatLimits(Rate posts, Rate updates, Rate looks, Rate uploads, long largestFile, int longestText) {
+public record ChatLimits(Rate posts, Rate updates, Rate reads, Rate uploads, long largestFile, int longestText) {
     /// Allows one call per `each` on average, and bursts of up to `allowance` calls.
     public record Rate(Duration each, int allowance) {
         public RateLimiter newLimiter() {
@@ -18,13 +18,13 @@ public record ChatLimits(Rate posts, Rate updates, Rate looks, Rate uploads, lon
     }
 
     /// What all channels of a chat share.
-    public record SharedLimiters(RateLimiter updates, RateLimiter oldUpdates, RateLimiter looks, RateLimiter uploads) {
+    public record SharedLimiters(RateLimiter updates, RateLimiter oldUpdates, RateLimiter reads, RateLimiter uploads) {
         public static SharedLimiters of(ChatLimits limits) {
             var updates = limits.updates();
             return new SharedLimiters(
                     updates.newLimiter(),
                     RateLimiter.cold(updates.each().multipliedBy(10), updates.allowance()),
-                    limits.looks().newLimiter(),
+                    limits.reads().newLimiter(),
                     limits.uploads().newLimiter());
         }
     }

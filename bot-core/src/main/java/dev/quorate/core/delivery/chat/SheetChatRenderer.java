@@ -44,11 +44,11 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
         }
         if (notice instanceof Notice.Incident incident && page.isPresent()) {
             var link = page.get().linkTo(incident);
-            return renderSheet(sizeLimits -> NoticeLayout.of(notice, sizeLimits).withLink(link), isSilent(notice));
+            return renderSheet(limits -> NoticeLayout.of(notice, limits).withLink(link), isSilent(notice));
         }
         return notice instanceof Notice.CardShown(var card)
                 ? RenderedNotice.of(renderCard(card))
-                : renderSheet(sizeLimits -> NoticeLayout.of(notice, sizeLimits), isSilent(notice));
+                : renderSheet(limits -> NoticeLayout.of(notice, limits), isSilent(notice));
     }
 
     @Override
@@ -57,7 +57,7 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
                         || notice instanceof Notice.StepChanged
                         || notice instanceof Notice.VoteCast
                 ? renderSheet(
-                        sizeLimits -> NoticeLayout.of(notice, sizeLimits)
+                        limits -> NoticeLayout.of(notice, limits)
                                 .withTimePrefix(at)
                                 .withMentions(calls),
                         isSilent(notice))
@@ -66,7 +66,7 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
 
     @Override
     public RenderedNotice<M> renderCardLink(Notice.AlreadyAsked asked, String url) {
-        return renderSheet(sizeLimits -> NoticeLayout.linkToCard(asked, url, sizeLimits), true);
+        return renderSheet(limits -> NoticeLayout.linkToCard(asked, url, limits), true);
     }
 
     private static boolean isSilent(Notice notice) {
@@ -83,19 +83,19 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
 
     @Override
     public M renderLiveLog(Notice.HostLines about, List<String> last, long total) {
-        return renderSheet(sizeLimits -> HostOutputLayout.liveMessage(about, last, total, sizeLimits), true)
+        return renderSheet(limits -> HostOutputLayout.liveMessage(about, last, total, limits), true)
                 .message();
     }
 
     @Override
     public M renderExcerpt(Notice.HostLines about, List<String> some, long total) {
-        return renderSheet(sizeLimits -> HostOutputLayout.excerpt(about, some, total, sizeLimits), true)
+        return renderSheet(limits -> HostOutputLayout.excerpt(about, some, total, limits), true)
                 .message();
     }
 
     @Override
     public RenderedNotice<M> renderLateLogs(List<HostJournal> journals) {
-        return renderSheet(sizeLimits -> LateOutputLayout.of(journals, sizeLimits), true);
+        return renderSheet(limits -> LateOutputLayout.of(journals, limits), true);
     }
 
     @Override
@@ -115,7 +115,7 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
 
     private M renderWithMentions(Line line, List<String> members) {
         return renderSheet(
-                        sizeLimits -> MessageLayout.of(List.of(line.truncate(sizeLimits.line())))
+                        limits -> MessageLayout.of(List.of(line.truncate(limits.line())))
                                 .withMentions(members),
                         false)
                 .message();

@@ -145,10 +145,9 @@ final class BotConnection implements AutoCloseable {
         if (json.has("welcome")) {
             var welcome = json.path("welcome");
             deadline = Long.MAX_VALUE;
-            events.accept(new Welcome(
-                    welcome.path("room").asText(),
-                    welcome.path("who").asText(),
-                    welcome.path("boot").asLong()));
+            var room = welcome.path("room").asText();
+            var who = welcome.path("who").asText();
+            events.accept(new Welcome(room, who, welcome.path("boot").asLong()));
         } else if (json.has("heard")) {
             events.accept(new Acknowledged(json.path("heard").asText()));
         } else if (json.has("candidates")) {

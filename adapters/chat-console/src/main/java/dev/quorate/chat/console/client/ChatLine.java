@@ -1,12 +1,10 @@
 package dev.quorate.chat.console.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Set;
+import java.util.Optional;
 
 /// A line of a room as the client received it. An absent field reads as an empty string, or as 0 for a number.
 record ChatLine(JsonNode json) {
-    private static final Set<String> OVER_BADLY = Set.of("failed", "denied", "expired", "void");
-    private static final Set<String> WANTS_SOMEBODY = Set.of("needs-person", "stopped");
 
     String text(String field) {
         return json.path(field).asText("");
@@ -45,16 +43,18 @@ record ChatLine(JsonNode json) {
         return json.path(field).asBoolean(false);
     }
 
-    boolean isDone() {
-        return state().equals("done");
-    }
-
-    boolean hasEndedBadly() {
-        return OVER_BADLY.contains(state());
+    /// Returns the exit code for the state of a run that is over or needs a person.
+    Optional<Integer> exitCode() {
+        return switch (state()) {
+            case "done" -> Optional.of(ChatExitCode.GOOD);
+            case "failed", "denied", "expired", "void" -> Optional.of(ChatExitCode.BAD);
+            case "needs-person", "stopped" -> Optional.of(ChatExitCode.PERSON);
+            default -> Optional.empty();
+        };
     }
 
     boolean needsPerson() {
-        return WANTS_SOMEBODY.contains(state());
+        return exitCode().equals(Optional.of(ChatExitCode.PERSON));
     }
 
     /// Checks whether this person has approved the card and more approvals are needed.

@@ -113,12 +113,9 @@ final class CommandTracker {
 
     /// Our part is also finished if the card has our vote and waits for other approvers.
     private void onCard(ChatLine line) {
-        if (line.isDone()) {
-            verdict = new AlmostFinished(ChatExitCode.GOOD);
-        } else if (line.hasEndedBadly()) {
-            verdict = new AlmostFinished(ChatExitCode.BAD);
-        } else if (line.needsPerson()) {
-            verdict = new AlmostFinished(ChatExitCode.PERSON);
+        var exitCode = line.exitCode();
+        if (exitCode.isPresent()) {
+            verdict = new AlmostFinished(exitCode.get());
         } else if (line.state().equals("waiting") && line.awaitsOtherApprovers(voter)) {
             verdict = new Finished(ChatExitCode.GOOD);
         }
@@ -140,12 +137,9 @@ final class CommandTracker {
 
     /// A paused run is not finished: the bot resumes it automatically when it is back.
     private void onRun(ChatLine line) {
-        if (line.isDone()) {
-            verdict = new Finished(ChatExitCode.GOOD);
-        } else if (line.hasEndedBadly()) {
-            verdict = new Finished(ChatExitCode.BAD);
-        } else if (line.needsPerson()) {
-            verdict = new Finished(ChatExitCode.PERSON);
+        var exitCode = line.exitCode();
+        if (exitCode.isPresent()) {
+            verdict = new Finished(exitCode.get());
         } else if (noWait && isOwn(line)) {
             verdict = new Finished(ChatExitCode.GOOD);
         } else {

@@ -84,11 +84,8 @@ final class InteractiveSession {
     }
 
     private void greet(BotConnection.Welcome welcome) {
-        printNote(
-                welcomed
-                        ? "The bot is back."
-                        : "You are " + welcome.who() + " in " + welcome.room()
-                                + ". Say `help` for the words; Ctrl-D leaves.");
+        var intro = "You are " + welcome.who() + " in " + welcome.room() + ". Say `help` for the words; Ctrl-D leaves.";
+        printNote(welcomed ? "The bot is back." : intro);
         welcomed = true;
     }
 

@@ -57,8 +57,8 @@ final class TranscriptFormatter {
         if (!line.json().has(ConsoleProtocol.BRIEF)) {
             lines.addAll(formatByKind(line, line.text("text")));
         } else if (!line.text(ConsoleProtocol.BRIEF).isEmpty()) {
-            lines.addAll(formatByKind(
-                    line, (line.kind().equals("step") ? line.state() + ": " : "") + line.text(ConsoleProtocol.BRIEF)));
+            var state = line.kind().equals("step") ? line.state() + ": " : "";
+            lines.addAll(formatByKind(line, state + line.text(ConsoleProtocol.BRIEF)));
         }
         return lines;
     }

@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.quorate.core.delivery.chat.ChatClient;
@@ -40,13 +41,15 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     /// Posts the message. A thread is shown below its message anyway, so there is nothing to broadcast.
     @Override
     public Result<String> post(Post<MessageCreateData> post) {
-        var postOutcome = threads.post(
+        var posted = threads.post(
                 post.channel(),
                 post.thread(),
-                where -> rest.call(
-                        RestCall.post(MESSAGES, DiscordPayloads.forPost(where, post.message(), post.key()), where)));
-        return toMessageRef(
-                narrowRefusal(DiscordErrors.toResult(postOutcome.reply(), DiscordClient::idOf)), postOutcome);
+                where -> postTo(where, DiscordPayloads.forPost(where, post.message(), post.key())));
+        return toMessageRef(narrowRefusal(DiscordErrors.toResult(posted.reply(), DiscordClient::idOf)), posted);
+    }
+
+    private RestReply postTo(String channel, ObjectNode body) {
+        return rest.call(RestCall.post(MESSAGES, body, channel));
     }
 
     /// Narrows an account-wide refusal if another call succeeds. One message that a proxy blocks must not hold up the
@@ -112,15 +115,14 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
                 RestCall.post("users/@me/channels", DiscordPayloads.newObject().put("recipient_id", user)));
         return DiscordErrors.toResult(opened, DiscordClient::idOf)
                 .flatMap(channel -> DiscordErrors.toResult(
-                        rest.call(RestCall.post(MESSAGES, DiscordPayloads.forDirectMessage(channel, message), channel)),
+                        postTo(channel, DiscordPayloads.forDirectMessage(channel, message)),
                         _ -> SecretDelivery.IN_A_DIRECT_MESSAGE));
     }
 
     private static RestCall ephemeralCall(InteractionTokens.AppToken pass, MessageCreateData message) {
         var body = DiscordPayloads.forEphemeral(message);
-        return RestCall.post(
-                        "webhooks/{}/{}", body, pass.application(), pass.token().secret())
-                .withoutBotToken();
+        var token = pass.token().secret();
+        return RestCall.post("webhooks/{}/{}", body, pass.application(), token).withoutBotToken();
     }
 
     private Result<Boolean> postPublicFallback(
@@ -128,10 +130,8 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
         var name = channel + " " + user + " " + message.toData();
         var nonce =
                 unsettled.get(name, _ -> HiddenKey.nonceFor(UUID.randomUUID().toString()));
-        var postOutcome = threads.post(
-                channel,
-                thread,
-                where -> rest.call(RestCall.post(MESSAGES, DiscordPayloads.forPublicFallback(message, nonce), where)));
+        var body = DiscordPayloads.forPublicFallback(message, nonce);
+        var postOutcome = threads.post(channel, thread, where -> postTo(where, body));
         if (!(postOutcome.reply() instanceof RestReply.Unknown)) {
             unsettled.invalidate(name);
         }
@@ -153,11 +153,11 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     }
 
     private Result<String> upload(Upload file, FileBody body, List<MultipartUpload.Part> parts) {
-        var postOutcome = threads.post(
-                file.channel(),
-                file.thread(),
-                where -> rest.call(RestCall.post(MESSAGES, DiscordPayloads.newObject(), where)
-                        .withBody(MultipartUpload.buildForm(where, file, body, parts))));
+        var postOutcome = threads.post(file.channel(), file.thread(), where -> {
+            var form = MultipartUpload.buildForm(where, file, body, parts);
+            return rest.call(
+                    RestCall.post(MESSAGES, DiscordPayloads.newObject(), where).withBody(form));
+        });
         return toMessageRef(
                 narrowRefusal(DiscordErrors.toMessageResult(postOutcome.reply(), DiscordClient::idOf)), postOutcome);
     }
@@ -171,12 +171,12 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     @Override
     public Optional<String> permalink(String channel, String id) {
         var at = MessageRef.parse(id);
-        return rest.call(RestCall.get("channels/{}", channel), TIMEOUT) instanceof RestReply.Done(var room)
-                ? Optional.of(room.path("guild_id").asText())
-                        .filter(DiscordLocation::isId)
-                        .map(guild -> String.join(
-                                "/", "https://discord.com/channels", guild, at.containingChannel(channel), at.id()))
-                : Optional.empty();
+        if (!(rest.call(RestCall.get("channels/{}", channel), TIMEOUT) instanceof RestReply.Done(var room))) {
+            return Optional.empty();
+        }
+        var guild = room.path("guild_id").asText();
+        var url = String.join("/", "https://discord.com/channels", guild, at.containingChannel(channel), at.id());
+        return DiscordLocation.isId(guild) ? Optional.of(url) : Optional.empty();
     }
 
     /// Checks that the messages still exist. An embed does not count, because Discord does not show embeds to

@@ -81,14 +81,14 @@ final class DiscordEligibility {
 
     /// Checks the thread. `room` is the channel that should contain it, and has already passed its check.
     static Optional<Refusal> checkThread(JsonNode thread, JsonNode room) {
-        if (thread.path("type").asInt(-1) == PRIVATE_THREAD) {
+        var type = thread.path("type").asInt(-1);
+        if (type == PRIVATE_THREAD) {
             return refuse("Nothing is decided in private threads: not everybody here would see it.", ROOM);
         }
-        if (thread.path("type").asInt(-1) != PUBLIC_THREAD
+        var guild = room.path("guild_id").asText();
+        if (type != PUBLIC_THREAD
                 || !thread.path("parent_id").asText().equals(room.path("id").asText())
-                || !thread.path("guild_id")
-                        .asText()
-                        .equals(room.path("guild_id").asText())) {
+                || !thread.path("guild_id").asText().equals(guild)) {
             return refuse("This thread belongs to another channel.", ROOM);
         }
         return Optional.empty();

@@ -61,10 +61,8 @@ final class DiscordHistory {
         var after = firstSnowflakeAt(since);
         RestReply reply = new RestReply.Later(Duration.ZERO);
         for (var page = 0; page < PAGES; page++) {
-            reply = rest.call(
-                    RestCall.get("channels/{}/messages", channel)
-                            .withQuery("limit=" + PAGE + "&after=" + Long.toUnsignedString(after)),
-                    TIMEOUT);
+            var query = "limit=" + PAGE + "&after=" + Long.toUnsignedString(after);
+            reply = rest.call(RestCall.get("channels/{}/messages", channel).withQuery(query), TIMEOUT);
             if (!(reply instanceof RestReply.Done(var messages))) {
                 return reply;
             }

@@ -111,9 +111,8 @@ final class DiscordPayloads {
                 body.put("content", message.getContent());
                 body.putArray("embeds");
             }
-            body.set(
-                    "components",
-                    given.path("components").isArray() ? given.get("components") : JSON.createArrayNode());
+            var components = given.path("components");
+            body.set("components", components.isArray() ? components : JSON.createArrayNode());
             body.put("flags", given.path("flags").asInt());
             body.set("allowed_mentions", allowedMentions(userIds));
             return body;

@@ -36,15 +36,6 @@ public final class DiscordPermissions {
         return FOR_THREADS;
     }
 
-    /// Returns all the permissions as the bit mask for Discord's invitation.
-    public static long toBitMask() {
-        return toBitMask(NEEDED) | toBitMask(FOR_THREADS);
-    }
-
-    private static long toBitMask(Map<Permission, String> some) {
-        return some.keySet().stream().mapToLong(Permission::getRawValue).sum();
-    }
-
     /// Returns a member's permissions in a channel.
     ///
     /// - `guild`, `member`, `channel`: as the REST API returns them

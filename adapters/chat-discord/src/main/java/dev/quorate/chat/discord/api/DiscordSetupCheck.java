@@ -60,20 +60,17 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
         reportGood("token: we are " + us.get().path("username").asText());
         checkApplication();
         checkSessionLimit();
-        guilds.stream()
-                .sorted()
-                .forEach(guild -> checkServer(guild, us.get().path("id").asText()));
+        var self = us.get().path("id").asText();
+        guilds.stream().sorted().forEach(guild -> checkServer(guild, self));
         checkRooms(channels, this::checkRoom, "check by hand that the bot is in the others and may write there");
     }
 
     private void checkApplication() {
         tryCall("application", RestCall.get("applications/@me")).ifPresent(app -> {
-            if (app.path("interactions_endpoint_url").isTextual()) {
-                reportBad(
-                        "application: its interactions go to "
-                                + app.path("interactions_endpoint_url").asText()
-                                + ", and no button would reach the bot",
-                        "empty Interactions Endpoint URL in the developer portal");
+            var endpoint = app.path("interactions_endpoint_url");
+            if (endpoint.isTextual()) {
+                var what = "its interactions go to " + endpoint.asText() + ", and no button would reach the bot";
+                reportBad("application: " + what, "empty Interactions Endpoint URL in the developer portal");
             }
             if (app.path("bot_public").asBoolean()) {
                 reportPoor(
@@ -100,18 +97,15 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
 
     private void checkServer(String guild, String self) {
         var server = tryCall("server " + guild, RestCall.get("guilds/{}", guild));
-        var member = server.isEmpty()
-                ? Optional.<JsonNode>empty()
-                : tryCall("server " + guild, RestCall.get("guilds/{}/members/{}", guild, self));
+        var member = server.flatMap(_ -> tryCall("server " + guild, RestCall.get("guilds/{}/members/{}", guild, self)));
         if (member.isEmpty()) {
             return;
         }
         servers.put(guild, server.get());
         selves.put(guild, member.get());
         reportGood("server " + guild + ": I am in " + server.get().path("name").asText());
-        if (DiscordPermissions.has(
-                DiscordPermissions.effectivePermissions(server.get(), member.get(), MissingNode.getInstance()),
-                Permission.ADMINISTRATOR)) {
+        var may = DiscordPermissions.effectivePermissions(server.get(), member.get(), MissingNode.getInstance());
+        if (DiscordPermissions.has(may, Permission.ADMINISTRATOR)) {
             reportPoor(
                     "server " + guild + ": the bot is an administrator",
                     "remove Administrator from its role, so that a stolen token can do less");
@@ -122,7 +116,7 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
         tryCall("room " + channel, RestCall.get("channels/{}", channel))
                 .ifPresent(room -> DiscordEligibility.checkRoom(room, channel, guilds)
                         .ifPresentOrElse(
-                                doubt -> reportBad("room " + channel + ": " + doubt.why(), doubt.instead()),
+                                refusal -> reportBad("room " + channel + ": " + refusal.why(), refusal.instead()),
                                 () -> checkPermissions(channel, room)));
     }
 
@@ -145,10 +139,8 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
                         + DiscordPermissions.needed().get(permission),
                 "give it to the bot's role there"));
         if (!threads.isEmpty()) {
-            reportPoor(
-                    where + ": " + DiscordPermissions.joinNames(threads)
-                            + " is missing, runs will be told in the channel itself",
-                    "give it to the bot's role there");
+            var what = DiscordPermissions.joinNames(threads) + " is missing, runs will be told in the channel itself";
+            reportPoor(where + ": " + what, "give it to the bot's role there");
         }
     }
 

@@ -73,7 +73,7 @@ public final class InteractionTokens {
     }
 
     /// Drops a token that Discord has rejected.
-    void forget(String channel, String user, AppToken pass) {
-        tokens.asMap().remove(new Recipient(channel, user), pass);
+    void forget(String channel, String user, AppToken appToken) {
+        tokens.asMap().remove(new Recipient(channel, user), appToken);
     }
 }

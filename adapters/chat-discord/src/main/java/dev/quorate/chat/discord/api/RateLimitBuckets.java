@@ -97,11 +97,8 @@ final class RateLimitBuckets {
             names.put(call.name(), name);
         }
         if (left.isPresent() && resetAfter.isPresent()) {
-            updateBucket(
-                    call,
-                    left.get().intValue(),
-                    clock.now().plus(resetAfter.get()),
-                    new Capacity(calls, resetAfter.get()));
+            var reset = clock.now().plus(resetAfter.get());
+            updateBucket(call, left.get().intValue(), reset, new Capacity(calls, resetAfter.get()));
         }
     }
 

@@ -13,10 +13,8 @@ public record SessionStartLimit(int remaining, Duration resetAfter) {
             return Optional.empty();
         }
         var limit = body.path("session_start_limit");
-        return limit.path("remaining").canConvertToInt()
-                ? Optional.of(new SessionStartLimit(
-                        limit.path("remaining").asInt(),
-                        Duration.ofMillis(limit.path("reset_after").asLong())))
-                : Optional.empty();
+        var left = limit.path("remaining");
+        var resetAfter = Duration.ofMillis(limit.path("reset_after").asLong());
+        return left.canConvertToInt() ? Optional.of(new SessionStartLimit(left.asInt(), resetAfter)) : Optional.empty();
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardButtons.CardButton;
 import dev.quorate.core.notice.Card;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import net.dv8tion.jda.api.components.MessageTopLevelComponent;
@@ -17,18 +18,14 @@ final class DiscordButtons {
 
     /// - `whole`: whether the card shows every step
     static List<MessageTopLevelComponent> of(Card card, boolean whole) {
-        var choices = CardButtons.of(card, whole);
-        var deciding = choices.stream()
-                .filter(cardButton -> !isReadOnly(cardButton.id()))
-                .toList();
-        var readOnly = choices.stream()
-                .filter(cardButton -> isReadOnly(cardButton.id()))
-                .toList();
+        var deciding = new ArrayList<Button>();
+        var readOnly = new ArrayList<Button>();
+        for (var choice : CardButtons.of(card, whole)) {
+            (isReadOnly(choice.id()) ? readOnly : deciding).add(toButton(card, choice));
+        }
         return Stream.of(deciding, readOnly)
                 .filter(row -> !row.isEmpty())
-                .<MessageTopLevelComponent>map(row -> ActionRow.of(row.stream()
-                        .map(cardButton -> toButton(card, cardButton))
-                        .toList()))
+                .<MessageTopLevelComponent>map(ActionRow::of)
                 .toList();
     }
 
@@ -36,12 +33,12 @@ final class DiscordButtons {
         return id == ButtonId.PLAN || id == ButtonId.RECHECK;
     }
 
-    private static Button toButton(Card card, CardButton cardButton) {
-        var style = switch (cardButton.weight()) {
+    private static Button toButton(Card card, CardButton choice) {
+        var style = switch (choice.weight()) {
             case PLAIN -> ButtonStyle.SECONDARY;
             case PRIMARY -> ButtonStyle.PRIMARY;
             case DANGER -> ButtonStyle.DANGER;
         };
-        return Button.of(style, ButtonTag.of(card, cardButton.id()).customId(), cardButton.label());
+        return Button.of(style, ButtonTag.of(card, choice.id()).customId(), choice.label());
     }
 }

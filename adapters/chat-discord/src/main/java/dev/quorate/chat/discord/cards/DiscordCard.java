@@ -11,6 +11,7 @@ import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import net.dv8tion.jda.api.components.MessageTopLevelComponent;
 import net.dv8tion.jda.api.components.container.Container;
@@ -39,11 +40,9 @@ public final class DiscordCard {
         var file = Line.of("Every command of it is in ")
                 .andCode(FullPlanLayout.fileName(card))
                 .and(".");
-        return SheetRenderer.componentMessage(
-                List.of(
-                        buildContainer(card, layOut(card).asPreview(), false),
-                        TextDisplay.of(DiscordMarkdown.of(file, DiscordLimits.FILE))),
-                true);
+        var preview = buildContainer(card, layOut(card).asPreview(), false);
+        var hint = TextDisplay.of(DiscordMarkdown.of(file, DiscordLimits.FILE));
+        return SheetRenderer.componentMessage(List.of(preview, hint), true);
     }
 
     /// Checks whether the card shows every step and note of the plan. If not, only people who have seen the whole plan
@@ -54,10 +53,8 @@ public final class DiscordCard {
 
     private static CardView layOut(Card card) {
         var room = DiscordLimits.CARD - DiscordLimits.TITLE - DiscordLimits.SMALL_PRINT;
-        return CardView.of(
-                card,
-                new CardView.SizeLimits(
-                        room, room, line -> DiscordMarkdown.of(line).length()));
+        ToIntFunction<Line> length = line -> DiscordMarkdown.of(line).length();
+        return CardView.of(card, new CardView.SizeLimits(room, room, length));
     }
 
     /// The color accompanies the words of the state. `asks`: whether the card may be answered with a typed command.

@@ -54,13 +54,9 @@ public final class DiscordModals {
 
     /// A denial always has a reason.
     public static Modal denialForm(Card card) {
-        return buildModal(
-                card,
-                ButtonId.DENY,
-                "Deny plan",
-                List.of(
-                        toTextDisplay(introLines(card, true)),
-                        reasonInput("Why do you deny it?", "Everybody in the channel sees this.", true)));
+        var intro = toTextDisplay(introLines(card, true));
+        var reason = reasonInput("Why do you deny it?", "Everybody in the channel sees this.", true);
+        return buildModal(card, ButtonId.DENY, "Deny plan", List.of(intro, reason));
     }
 
     /// Builds the form to abort a run. The user must type a word, because a tap can be an accident.
@@ -69,13 +65,9 @@ public final class DiscordModals {
                 .setRequiredRange(WORD.length(), WORD.length())
                 .setPlaceholder(WORD)
                 .build();
-        return buildModal(
-                card,
-                ButtonId.ABORT,
-                "Abort run of plan",
-                List.of(
-                        toTextDisplay(List.of(Line.of(CardButtons.confirmationText(card, ButtonId.ABORT)))),
-                        Label.of("Type " + WORD + " to confirm", "An aborted run cannot be resumed.", input)));
+        var intro = toTextDisplay(List.of(Line.of(CardButtons.confirmationText(card, ButtonId.ABORT))));
+        var confirmation = Label.of("Type " + WORD + " to confirm", "An aborted run cannot be resumed.", input);
+        return buildModal(card, ButtonId.ABORT, "Abort run of plan", List.of(intro, confirmation));
     }
 
     /// Checks that READING has the digest's last digits, which appear only at the end of the whole plan.

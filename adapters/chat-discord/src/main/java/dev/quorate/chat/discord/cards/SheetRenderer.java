@@ -53,29 +53,28 @@ final class SheetRenderer {
         return render(sheet.apply(budgets.getLast()), silent);
     }
 
-    private static RenderedNotice<MessageCreateData> render(MessageLayout messageLayout, boolean silent) {
+    private static RenderedNotice<MessageCreateData> render(MessageLayout layout, boolean silent) {
         // Only a Discord id (a snowflake) becomes a mention.
-        var users = messageLayout.calls().stream()
-                .filter(id -> id.matches("[0-9]{15,20}"))
-                .toList();
+        var users =
+                layout.calls().stream().filter(id -> id.matches("[0-9]{15,20}")).toList();
         var mentions = users.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
-        var text = DiscordMarkdown.of(messageLayout.lines(), DiscordLimits.CONTENT - mentions.length()) + mentions;
-        var message = messageLayout.columns().isEmpty()
+        var text = DiscordMarkdown.of(layout.lines(), DiscordLimits.CONTENT - mentions.length()) + mentions;
+        var message = layout.columns().isEmpty()
                 ? textMessage(text.isBlank() ? "(blank)" : text, silent)
-                : messageWithColumns(text, messageLayout, silent);
+                : messageWithColumns(text, layout, silent);
         var whole = newMessage(silent)
                 .setContent(message.getContent())
                 .useComponentsV2(message.isUsingComponentsV2())
                 .setComponents(message.getComponents())
                 .mentionUsers(users);
-        if (!messageLayout.buttons().isEmpty()) {
-            whole.addComponents(ActionRow.partitionOf(messageLayout.buttons().stream()
+        if (!layout.buttons().isEmpty()) {
+            whole.addComponents(ActionRow.partitionOf(layout.buttons().stream()
                     .limit(MOST_BUTTONS)
                     .map(button -> Button.secondary(ButtonId.SAY + button.command(), button.label()))
                     .toList()));
         }
-        messageLayout.link().map(SheetRenderer::linkButton).ifPresent(whole::addComponents);
-        return new RenderedNotice<>(whole.build(), messageLayout.file());
+        layout.link().map(SheetRenderer::linkButton).ifPresent(whole::addComponents);
+        return new RenderedNotice<>(whole.build(), layout.file());
     }
 
     static ActionRow linkButton(MessageLayout.Link link) {
@@ -86,11 +85,11 @@ final class SheetRenderer {
         return newMessage(silent).setContent(text).build();
     }
 
-    private static MessageCreateData messageWithColumns(String text, MessageLayout messageLayout, boolean silent) {
-        var fence = DiscordMarkdown.codeBlock(messageLayout.columns());
+    private static MessageCreateData messageWithColumns(String text, MessageLayout layout, boolean silent) {
+        var fence = DiscordMarkdown.codeBlock(layout.columns());
         var parts = text.isEmpty() ? List.of(fence) : List.of(text, fence);
         var whole = String.join("\n", parts);
-        return messageLayout.isHostOutput() || whole.length() > DiscordLimits.CONTENT
+        return layout.isHostOutput() || whole.length() > DiscordLimits.CONTENT
                 ? componentMessage(parts.stream().map(TextDisplay::of).toList(), silent)
                 : textMessage(whole, silent);
     }

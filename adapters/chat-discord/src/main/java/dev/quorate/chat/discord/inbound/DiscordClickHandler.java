@@ -87,25 +87,19 @@ record DiscordClickHandler(
             return;
         }
         var tag = press.get().tag();
-        switch (tag.button()) {
-            case APPROVE, APPROVE_IN_WORDS, DENY -> sendDecision(form, press.get());
-            case APPROVE_AFTER_READING -> {
-                if (DiscordModals.matchesDigestEnd(tag.digest(), inputValue(form, DiscordModals.READING))) {
-                    sendDecision(form, press.get());
-                } else {
-                    answers.refuse(form, NOT_READ);
-                }
-            }
-
-            case ABORT -> {
-                if (DiscordModals.confirmsAbort(inputValue(form, DiscordModals.SURE))) {
-                    sendDecision(form, press.get());
-                } else {
-                    answers.refuse(form, NOT_SURE);
-                }
-            }
-            case PLAN, RECHECK, STOP, RESUME, RETRY -> answers.refuse(form, ButtonId.NOT_ON_CARD);
-        }
+        Optional<String> refusal = switch (tag.button()) {
+            case APPROVE, APPROVE_IN_WORDS, DENY -> Optional.empty();
+            case APPROVE_AFTER_READING ->
+                DiscordModals.matchesDigestEnd(tag.digest(), inputValue(form, DiscordModals.READING))
+                        ? Optional.empty()
+                        : Optional.of(NOT_READ);
+            case ABORT ->
+                DiscordModals.confirmsAbort(inputValue(form, DiscordModals.SURE))
+                        ? Optional.empty()
+                        : Optional.of(NOT_SURE);
+            case PLAN, RECHECK, STOP, RESUME, RETRY -> Optional.of(ButtonId.NOT_ON_CARD);
+        };
+        refusal.ifPresentOrElse(why -> answers.refuse(form, why), () -> sendDecision(form, press.get()));
     }
 
     private void sendDecision(ModalInteraction form, ValidClick validClick) {
@@ -143,10 +137,8 @@ record DiscordClickHandler(
     }
 
     private boolean isCurrentCard(String digest, InputOrigin.Room room, String message) {
-        return messageIndex
-                .awaitCard(digest, clock)
-                .filter(card -> isSameMessage(card, room, message))
-                .isPresent();
+        var card = messageIndex.awaitCard(digest, clock);
+        return card.isPresent() && isSameMessage(card.get(), room, message);
     }
 
     private static boolean isSameMessage(CardLocation card, InputOrigin.Room room, String message) {

@@ -33,16 +33,10 @@ public record DiscordListener(
         var tree = new SlashCommandTree(offers);
         tree.guildCommands();
         var answers = new InteractionAcknowledger(tokens);
-        return new DiscordGateway(
-                address,
-                rest,
-                breaker,
-                new EventRouter(
-                        tree,
-                        guilds,
-                        new DiscordMessageHandler(guilds, handler),
-                        new SlashCommandHandler(tree, completion, guilds, handler, answers),
-                        new DiscordClickHandler(messageIndex, forms, guilds, handler, answers, clock)),
-                clock);
+        var messages = new DiscordMessageHandler(guilds, handler);
+        var commands = new SlashCommandHandler(tree, completion, guilds, handler, answers);
+        var clicks = new DiscordClickHandler(messageIndex, forms, guilds, handler, answers, clock);
+        var router = new EventRouter(tree, guilds, messages, commands, clicks);
+        return new DiscordGateway(address, rest, breaker, router, clock);
     }
 }

@@ -98,9 +98,8 @@ record DiscordMessageHandler(Set<String> guilds, MessageHandler handler) {
 
     private void handle(Message message, DiscordLocation location, Addressing addressing) {
         var content = message.getContentRaw();
-        var said = mentionedOwnRole(message)
-                .map(role -> content.replace("<@&" + role + ">", " "))
-                .orElse(content);
+        var role = mentionedOwnRole(message);
+        var said = role.map(id -> content.replace("<@&" + id + ">", " ")).orElse(content);
         var text = DiscordText.toPlainText(said, message.getJDA().getSelfUser().getId());
         try {
             handler.handle(location.toIncoming(text, addressing, "msg/" + message.getId()));

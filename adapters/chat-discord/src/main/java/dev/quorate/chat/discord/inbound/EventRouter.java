@@ -45,13 +45,9 @@ record EventRouter(
     }
 
     private void registerGlobalCommand(JDA discord) {
+        var warning = "Discord did not take the global /{}: {}. Mention me for its commands";
         discord.upsertCommand(tree.globalCommand())
-                .queue(
-                        _ -> {},
-                        why -> LOG.warn(
-                                "Discord did not take the global /{}: {}. Mention me for its commands",
-                                SlashCommandTree.ROOT,
-                                why.getMessage()));
+                .queue(_ -> {}, why -> LOG.warn(warning, SlashCommandTree.ROOT, why.getMessage()));
     }
 
     private void registerGuildCommands(Guild guild) {
@@ -63,15 +59,12 @@ record EventRouter(
                     guild.getName());
             return;
         }
+        var warning = "Discord did not take /{} in guild {}: {}. Install the app there again, with the link"
+                + " of docs/start/discord.md; until then mentions work";
         guild.updateCommands()
                 .addCommands(tree.guildCommands())
                 .queue(
                         _ -> LOG.info("Discord: /{} is there in guild {}", SlashCommandTree.ROOT, guild.getId()),
-                        why -> LOG.warn(
-                                "Discord did not take /{} in guild {}: {}. Install the app there again, with the link"
-                                        + " of docs/start/discord.md; until then mentions work",
-                                SlashCommandTree.ROOT,
-                                guild.getId(),
-                                why.getMessage()));
+                        why -> LOG.warn(warning, SlashCommandTree.ROOT, guild.getId(), why.getMessage()));
     }
 }

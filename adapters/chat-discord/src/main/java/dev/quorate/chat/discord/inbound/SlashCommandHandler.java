@@ -39,14 +39,11 @@ record SlashCommandHandler(
                     command, "I did nothing. I do not know this command any more; type / to see the current commands.");
             return;
         }
+        var id = command.getId();
         switch (InputOrigin.of(command, guilds)) {
-            case InputOrigin.Room room ->
-                sendCommand(command, room.commandLocation(command.getId(), user.getId()), sentence.get());
+            case InputOrigin.Room room -> sendCommand(command, room.commandLocation(id, user.getId()), sentence.get());
             case InputOrigin.Direct(var channel) ->
-                sendCommand(
-                        command,
-                        DiscordLocation.inDirectMessage(channel, command.getId(), user.getId()),
-                        sentence.get());
+                sendCommand(command, DiscordLocation.inDirectMessage(channel, id, user.getId()), sentence.get());
             case InputOrigin.Elsewhere _ -> answers.refuse(command, NOT_HERE);
         }
     }
@@ -73,26 +70,24 @@ record SlashCommandHandler(
         var choices = InputOrigin.of(typing, guilds) instanceof InputOrigin.Room room
                 ? findCandidates(typing, room)
                 : List.<CompletionItem>of();
+        var fitting = choices.stream().filter(choice -> choice.value().length() <= LONGEST_CHOICE);
         answers.suggest(
                 typing,
-                choices.stream()
-                        .filter(choice -> choice.value().length() <= LONGEST_CHOICE)
-                        .map(choice -> new Command.Choice(
-                                TextEscaper.truncate(TextEscaper.escapeForChat(choice.label()), LONGEST_CHOICE),
-                                choice.value()))
-                        .limit(MOST_CHOICES)
-                        .toList());
+                fitting.limit(MOST_CHOICES).map(SlashCommandHandler::toChoice).toList());
+    }
+
+    private static Command.Choice toChoice(CompletionItem item) {
+        var label = TextEscaper.truncate(TextEscaper.escapeForChat(item.label()), LONGEST_CHOICE);
+        return new Command.Choice(label, item.value());
     }
 
     private List<CompletionItem> findCandidates(CommandAutoCompleteInteraction typing, InputOrigin.Room room) {
         var typed = typing.getFocusedOption();
         var cluster = Optional.ofNullable(typing.getOption("cluster")).map(OptionMapping::getAsString);
+        var roomName = DiscordLocation.CHAT + ":" + room.channel();
         return tree.findField(typing.getFullCommandName(), typed.getName())
-                .map(field -> completion.suggest(
-                        field.kind(),
-                        DiscordLocation.CHAT + ":" + room.channel(),
-                        cluster,
-                        TypedText.normalize(typed.getValue())))
+                .map(field ->
+                        completion.suggest(field.kind(), roomName, cluster, TypedText.normalize(typed.getValue())))
                 .orElse(List.of());
     }
 }

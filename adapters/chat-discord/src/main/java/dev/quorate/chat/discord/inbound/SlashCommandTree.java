@@ -165,19 +165,14 @@ final class SlashCommandTree {
     }
 
     private static SubcommandData toSubcommand(String name, CommandForm commandForm) {
-        return new SubcommandData(name, TextEscaper.truncate(commandForm.summary(), LONGEST_TEXT))
-                .addOptions(commandForm.fields().stream()
-                        .map(SlashCommandTree::toOption)
-                        .toList());
+        var summary = TextEscaper.truncate(commandForm.summary(), LONGEST_TEXT);
+        var options = commandForm.fields().stream().map(SlashCommandTree::toOption);
+        return new SubcommandData(name, summary).addOptions(options.toList());
     }
 
     private static OptionData toOption(FormField field) {
-        return new OptionData(
-                        OptionType.STRING,
-                        field.name(),
-                        TextEscaper.truncate(field.about(), LONGEST_TEXT),
-                        field.required(),
-                        hasAutocomplete(field.kind()))
+        var about = TextEscaper.truncate(field.about(), LONGEST_TEXT);
+        return new OptionData(OptionType.STRING, field.name(), about, field.required(), hasAutocomplete(field.kind()))
                 .setMaxLength(LONGEST_VALUE);
     }
 

@@ -44,8 +44,8 @@ final class ResponseUrls {
 
     /// Replies through the response URL. Returns false if the message must be sent the ordinary way.
     boolean tryReply(String channel, String user, SlackMessage message) {
-        var pass = urls.getIfPresent(channel + " " + user);
-        if (pass == null || pass.used().incrementAndGet() > USES) {
+        var replyUrl = urls.getIfPresent(channel + " " + user);
+        if (replyUrl == null || replyUrl.used().incrementAndGet() > USES) {
             return false;
         }
         var body = new JsonObject();
@@ -53,11 +53,9 @@ final class ResponseUrls {
         body.addProperty("replace_original", false);
         body.addProperty("text", message.text());
         body.add("blocks", JsonParser.parseString(BlockKit.toJson(message.blocks())));
-        try (var answer = http.newCall(new Request.Builder()
-                        .url(pass.url())
-                        .post(RequestBody.create(body.toString(), MediaType.get("application/json")))
-                        .build())
-                .execute()) {
+        var json = RequestBody.create(body.toString(), MediaType.get("application/json"));
+        var request = new Request.Builder().url(replyUrl.url()).post(json).build();
+        try (var answer = http.newCall(request).execute()) {
             return answer.isSuccessful();
         } catch (IOException _) {
             return false;

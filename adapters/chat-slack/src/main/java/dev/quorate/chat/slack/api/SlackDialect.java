@@ -55,9 +55,9 @@ public final class SlackDialect implements ChatDialect {
         return location.kind() == SlackLocation.Kind.THREAD ? location.threadRoot() : Optional.empty();
     }
 
-    /// Keeps the calls of one method below tier 3: the burst is three quarters of what that allows in a minute, and
-    /// then
-    /// calls go at four fifths of its rate. A vote still counts if its lookup is late, but not if Slack refuses it.
+    /// Keeps the calls of one method below tier 3: the burst is three quarters of what that allows in a minute,
+    /// and then calls go at four fifths of its rate. A vote still counts if its lookup is late, but not if Slack
+    /// refuses it.
     static RateLimiter newTier3Limiter() {
         return new RateLimiter(Duration.ofMillis(1_500), 38);
     }

@@ -67,8 +67,8 @@ public final class SlackDirectory {
         }
         try {
             var workspace = cachedWorkspace();
-            var user = getOrFetch(users, account.id(), () -> fetchUser(account.id()));
-            var room = getOrFetch(rooms, channel.get(), () -> fetchRoom(channel.get()));
+            var user = cachedUser(account.id());
+            var room = cachedRoom(channel.get());
             return SlackEligibility.checkUser(user, account.id(), workspace)
                     .or(() -> SlackEligibility.checkRoom(room, channel.get(), workspace));
         } catch (LookupException e) {
@@ -83,8 +83,7 @@ public final class SlackDirectory {
         }
         try {
             var workspace = cachedWorkspace();
-            return SlackEligibility.checkUser(
-                    getOrFetch(users, account.id(), () -> fetchUser(account.id())), account.id(), workspace);
+            return SlackEligibility.checkUser(cachedUser(account.id()), account.id(), workspace);
         } catch (LookupException e) {
             return SlackEligibility.REFUSALS.afterFailedLookup(e);
         }
@@ -96,13 +95,13 @@ public final class SlackDirectory {
         return SlackLocation.of(place)
                 .filter(location -> location.kind() == SlackLocation.Kind.COMMAND && !location.isDirect())
                 .flatMap(location -> refusalFor(location.channel()))
-                .map(doubt -> new Refusal("I did nothing.", doubt.why(), doubt.instead()));
+                .map(refusal -> new Refusal("I did nothing.", refusal.why(), refusal.instead()));
     }
 
     private Optional<Refusal> refusalFor(String channel) {
         try {
             var workspace = cachedWorkspace();
-            return SlackEligibility.checkRoom(getOrFetch(rooms, channel, () -> fetchRoom(channel)), channel, workspace);
+            return SlackEligibility.checkRoom(cachedRoom(channel), channel, workspace);
         } catch (LookupException e) {
             return SlackEligibility.REFUSALS.afterFailedLookup(e);
         }
@@ -114,8 +113,7 @@ public final class SlackDirectory {
         if (channel.isEmpty() || channel.startsWith("D")) {
             return false;
         }
-        var lookup = new FutureTask<>(
-                () -> !getOrFetch(rooms, channel, () -> fetchRoom(channel)).isMember());
+        var lookup = new FutureTask<>(() -> !cachedRoom(channel).isMember());
         Thread.startVirtualThread(lookup);
         try {
             return lookup.get(FOR_A_COMMAND.toMillis(), TimeUnit.MILLISECONDS);
@@ -155,17 +153,20 @@ public final class SlackDirectory {
                 Objects.requireNonNullElse(answer.getEnterpriseId(), ""));
     }
 
-    private User fetchUser(String id) {
-        var user = callOrThrow("users.info", slack -> slack.usersInfo(request -> request.user(id)))
-                .getUser();
-        return Objects.requireNonNullElseGet(user, User::new);
+    private User cachedUser(String id) {
+        return getOrFetch(users, id, () -> {
+            var answer = callOrThrow("users.info", slack -> slack.usersInfo(request -> request.user(id)));
+            return Objects.requireNonNullElseGet(answer.getUser(), User::new);
+        });
     }
 
-    private Conversation fetchRoom(String id) {
-        awaitTurn("conversations.info");
-        var room = callOrThrow("conversations.info", slack -> slack.conversationsInfo(request -> request.channel(id)))
-                .getChannel();
-        return Objects.requireNonNullElseGet(room, Conversation::new);
+    private Conversation cachedRoom(String id) {
+        return getOrFetch(rooms, id, () -> {
+            var method = "conversations.info";
+            awaitTurn(method);
+            var answer = callOrThrow(method, slack -> slack.conversationsInfo(request -> request.channel(id)));
+            return Objects.requireNonNullElseGet(answer.getChannel(), Conversation::new);
+        });
     }
 
     private void awaitTurn(String method) {

@@ -46,7 +46,9 @@ final class SlackErrors {
                     "cant_update_message",
                     "edit_window_closed",
                     "update_failed",
-                    "http_413" -> messageRefusal(error, "Slack does not take the message as it was laid out.");
+                    "http_413" ->
+                new Result.Refused<>(
+                        error, "Slack does not take the message as it was laid out.", Result.Scope.MESSAGE);
             case "message_not_found", "thread_not_found" ->
                 new Result.Refused<>(error, "Somebody deleted the message it belongs to.", Result.Scope.THREAD);
             case "restricted_action_thread_locked", "cannot_reply_to_message" ->
@@ -67,9 +69,5 @@ final class SlackErrors {
 
     private static <T> Result<T> accountRefusal(String error, String whatToDo) {
         return new Result.Refused<>(error, whatToDo, Result.Scope.ACCOUNT);
-    }
-
-    private static <T> Result<T> messageRefusal(String error, String whatToDo) {
-        return new Result.Refused<>(error, whatToDo, Result.Scope.MESSAGE);
     }
 }

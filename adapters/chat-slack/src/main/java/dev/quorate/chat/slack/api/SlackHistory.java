@@ -1,6 +1,9 @@
 package dev.quorate.chat.slack.api;
 
 import com.slack.api.methods.response.auth.AuthTestResponse;
+import com.slack.api.methods.response.conversations.ConversationsHistoryResponse;
+import com.slack.api.methods.response.conversations.ConversationsRepliesResponse;
+import com.slack.api.model.File;
 import com.slack.api.model.Message;
 import com.slack.api.model.ResponseMetadata;
 import dev.quorate.core.delivery.chat.ChatClient;
@@ -83,28 +86,24 @@ final class SlackHistory {
     private Result<Page> readPage(String channel, Optional<String> thread, Instant since, String cursor) {
         var oldest = since.getEpochSecond() + ".000000";
         var next = cursor.isEmpty() ? null : cursor;
-        return thread.isPresent()
-                ? api.call(
-                        "conversations.replies",
-                        slack -> slack.conversationsReplies(request -> request.channel(channel)
-                                .ts(thread.get())
-                                .oldest(oldest)
-                                .cursor(next)
-                                .limit(PAGE)
-                                .includeAllMetadata(true)),
-                        answer -> new Page(answer.getMessages(), nextCursor(answer.getResponseMetadata())))
-                : api.call(
-                        "conversations.history",
-                        slack -> slack.conversationsHistory(request -> request.channel(channel)
-                                .oldest(oldest)
-                                .cursor(next)
-                                .limit(PAGE)
-                                .includeAllMetadata(true)),
-                        answer -> new Page(answer.getMessages(), nextCursor(answer.getResponseMetadata())));
+        if (thread.isPresent()) {
+            SlackCall<ConversationsRepliesResponse> replies =
+                    slack -> slack.conversationsReplies(request -> request.channel(channel)
+                            .ts(thread.get())
+                            .oldest(oldest)
+                            .cursor(next)
+                            .limit(PAGE)
+                            .includeAllMetadata(true));
+            return api.call(
+                    "conversations.replies", replies, got -> toPage(got.getMessages(), got.getResponseMetadata()));
+        }
+        SlackCall<ConversationsHistoryResponse> history = slack -> slack.conversationsHistory(request ->
+                request.channel(channel).oldest(oldest).cursor(next).limit(PAGE).includeAllMetadata(true));
+        return api.call("conversations.history", history, got -> toPage(got.getMessages(), got.getResponseMetadata()));
     }
 
-    private static String nextCursor(@Nullable ResponseMetadata metadata) {
-        return metadata == null || metadata.getNextCursor() == null ? "" : metadata.getNextCursor();
+    private static Page toPage(List<Message> messages, @Nullable ResponseMetadata metadata) {
+        return new Page(messages, metadata == null ? "" : Objects.requireNonNullElse(metadata.getNextCursor(), ""));
     }
 
     private static boolean isFrom(AuthTestResponse me, Message message) {
@@ -114,13 +113,8 @@ final class SlackHistory {
 
     private static ChatClient.OwnMessage toOwnMessage(Message message) {
         var key = Optional.ofNullable(message.getMetadata()).flatMap(KeyMetadata::readKey);
-        var files = message.getFiles() == null ? List.<com.slack.api.model.File>of() : message.getFiles();
-        return new ChatClient.OwnMessage(
-                message.getTs(),
-                key,
-                files.stream()
-                        .map(com.slack.api.model.File::getTitle)
-                        .filter(Objects::nonNull)
-                        .toList());
+        var files = Objects.requireNonNullElse(message.getFiles(), List.<File>of());
+        var titles = files.stream().map(File::getTitle).filter(Objects::nonNull).toList();
+        return new ChatClient.OwnMessage(message.getTs(), key, titles);
     }
 }

@@ -61,12 +61,11 @@ final class SlackHttp {
     /// Gives the proxy its login once. A second refusal is the answer.
     private static @Nullable Request withProxyLogin(Network network, Response refusal) {
         var request = refusal.request();
-        return network.proxyLogin(request.url().uri())
-                .filter(_ -> request.header("Proxy-Authorization") == null)
-                .map(login -> request.newBuilder()
-                        .header("Proxy-Authorization", login)
-                        .build())
-                .orElse(null);
+        var login = network.proxyLogin(request.url().uri());
+        if (login.isEmpty() || request.header("Proxy-Authorization") != null) {
+            return null;
+        }
+        return request.newBuilder().header("Proxy-Authorization", login.get()).build();
     }
 
     private static OkHttpClient buildClient(OkHttpClient.Builder plain) {

@@ -54,20 +54,15 @@ public final class SlackSetupCheck extends ChatSetupCheck {
         us.ifPresent(answer -> {
             reportGood("bot token: we are " + answer.getUser() + " in the workspace " + answer.getTeam());
             checkScopes(answer);
-            checkRooms(
-                    channels,
-                    channel -> checkRoom(channel, answer),
-                    "check by hand that the bot is in the others, and that nobody else is");
+            var advice = "check by hand that the bot is in the others, and that nobody else is";
+            checkRooms(channels, channel -> checkRoom(channel, answer), advice);
         });
     }
 
     private void checkAppToken(SlackToken appToken) {
-        tryCall(
-                        "app token",
-                        appToken,
-                        slack -> slack.appsConnectionsOpen(request -> request),
-                        "put an app-level token with the scope " + SlackScopes.appTokenScope()
-                                + " into its file (docs/start/slack.md)")
+        var advice = "put an app-level token with the scope " + SlackScopes.appTokenScope()
+                + " into its file (docs/start/slack.md)";
+        tryCall("app token", appToken, slack -> slack.appsConnectionsOpen(request -> request), advice)
                 .ifPresent(_ -> reportGood("app token: Socket Mode may be used"));
     }
 
@@ -78,13 +73,14 @@ public final class SlackSetupCheck extends ChatSetupCheck {
             reportPoor("scopes: Slack did not say which are granted", "compare them with deploy/slack-manifest.yaml");
             return;
         }
-        new TreeSet<>(needed.keySet())
-                .stream()
-                        .filter(scope -> !granted.contains(scope))
-                        .forEach(scope -> reportBad(
-                                "scope " + scope + " is missing: " + String.join(", ", new TreeSet<>(needed.get(scope)))
-                                        + " will not work",
-                                "add it to the app and reinstall the app"));
+        for (var scope : new TreeSet<>(needed.keySet())) {
+            if (!granted.contains(scope)) {
+                var uses = String.join(", ", new TreeSet<>(needed.get(scope)));
+                reportBad(
+                        "scope " + scope + " is missing: " + uses + " will not work",
+                        "add it to the app and reinstall the app");
+            }
+        }
         var more = new TreeSet<>(granted);
         more.removeAll(needed.keySet());
         if (!more.isEmpty()) {
@@ -112,12 +108,13 @@ public final class SlackSetupCheck extends ChatSetupCheck {
 
     private void checkRoom(String channel, AuthTestResponse us) {
         var workspace = SlackDirectory.toWorkspace(us);
-        tryCall("room " + channel, botToken, slack -> slack.conversationsInfo(request -> request.channel(channel)), "")
-                .ifPresent(answer -> SlackEligibility.checkRoom(answer.getChannel(), channel, workspace)
-                        .ifPresentOrElse(
-                                doubt -> reportBad("room " + channel + ": " + doubt.why(), doubt.instead()),
-                                () -> reportGood("room " + channel + ": I am in #"
-                                        + answer.getChannel().getName())));
+        var where = "room " + channel;
+        var room = tryCall(where, botToken, slack -> slack.conversationsInfo(request -> request.channel(channel)), "");
+        room.ifPresent(answer -> SlackEligibility.checkRoom(answer.getChannel(), channel, workspace)
+                .ifPresentOrElse(
+                        refusal -> reportBad(where + ": " + refusal.why(), refusal.instead()),
+                        () -> reportGood(
+                                where + ": I am in #" + answer.getChannel().getName())));
     }
 
     private <T extends SlackApiTextResponse> Optional<T> tryCall(

@@ -5,9 +5,11 @@ import com.slack.api.model.block.HeaderBlock;
 import com.slack.api.model.block.LayoutBlock;
 import com.slack.api.model.block.RichTextBlock;
 import com.slack.api.model.block.composition.PlainTextObject;
+import com.slack.api.model.block.element.BlockElement;
 import com.slack.api.model.block.element.RichTextElement;
 import com.slack.api.model.block.element.RichTextPreformattedElement;
 import com.slack.api.model.block.element.RichTextSectionElement;
+import com.slack.api.model.block.element.RichTextSectionElement.TextStyle;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
@@ -15,7 +17,6 @@ import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Renders lines as blocks. Uses rich text throughout, because its text elements are shown literally and need no
 /// escaping.
@@ -23,16 +24,17 @@ final class BlockWriter {
     private BlockWriter() {}
 
     static HeaderBlock headerBlock(String text) {
-        return HeaderBlock.builder()
-                .text(plainText(TextEscaper.truncate(TextEscaper.escapeLabel(text), SlackLimits.HEADER)))
-                .build();
+        return HeaderBlock.builder().text(labelText(text, SlackLimits.HEADER)).build();
     }
 
     /// Small print.
     static ContextBlock smallPrintBlock(String text) {
-        return ContextBlock.builder()
-                .elements(List.of(plainText(TextEscaper.truncate(TextEscaper.escapeLabel(text), 1_000))))
-                .build();
+        return ContextBlock.builder().elements(List.of(labelText(text, 1_000))).build();
+    }
+
+    /// Escapes the text, and truncates it to `most` characters.
+    static PlainTextObject labelText(String text, int most) {
+        return plainText(TextEscaper.truncate(TextEscaper.escapeLabel(text), most));
     }
 
     /// Wraps text that is already escaped.
@@ -42,15 +44,16 @@ final class BlockWriter {
 
     /// Renders the lines into as many blocks as needed, splitting only between lines.
     static List<LayoutBlock> textBlocks(List<Line> lines) {
-        var blocks = new ArrayList<LayoutBlock>();
-        for (var page : splitIntoBlocks(lines)) {
-            blocks.add(richTextBlock(
-                    RichTextSectionElement.builder().elements(toElements(page)).build()));
-        }
-        return blocks;
+        return splitIntoBlocks(lines).stream()
+                .map(page -> sectionBlock(toElements(page)))
+                .toList();
     }
 
-    /// Like `lines`, but monospaced.
+    private static LayoutBlock sectionBlock(List<RichTextElement> elements) {
+        return richTextBlock(RichTextSectionElement.builder().elements(elements).build());
+    }
+
+    /// Like `textBlocks`, but monospaced.
     static List<LayoutBlock> preformattedBlocks(List<Line> lines) {
         var blocks = new ArrayList<LayoutBlock>();
         for (var page : splitIntoBlocks(lines)) {
@@ -62,34 +65,29 @@ final class BlockWriter {
         return blocks;
     }
 
-    static SlackMessage toMessage(MessageLayout messageLayout) {
-        var blocks = new ArrayList<>(textBlocks(messageLayout.lines()));
-        blocks.addAll(preformattedBlocks(messageLayout.columns()));
+    static SlackMessage toMessage(MessageLayout layout) {
+        var blocks = new ArrayList<>(textBlocks(layout.lines()));
+        blocks.addAll(preformattedBlocks(layout.columns()));
         // Only a member id becomes a mention.
-        var members = messageLayout.calls().stream()
+        var members = layout.calls().stream()
                 .filter(id -> id.matches("[UW][A-Z0-9]{1,29}"))
                 .toList();
         if (!members.isEmpty()) {
-            blocks.add(richTextBlock(RichTextSectionElement.builder()
-                    .elements(members.stream()
-                            .flatMap(id -> Stream.<RichTextElement>of(
-                                    RichTextSectionElement.User.builder()
-                                            .userId(id)
-                                            .build(),
-                                    textElement(" ", Line.Style.PLAIN)))
-                            .toList())
-                    .build()));
+            var mentions = new ArrayList<RichTextElement>();
+            for (var id : members) {
+                mentions.add(RichTextSectionElement.User.builder().userId(id).build());
+                mentions.add(textElement(" ", Line.Style.PLAIN));
+            }
+            blocks.add(sectionBlock(mentions));
         }
-        blocks.addAll(SlackButtons.commandButtons(messageLayout.buttons()));
-        messageLayout.link().map(SlackButtons::linkButton).ifPresent(blocks::add);
-        return new SlackMessage(
-                fallbackText(messageLayout.notificationLines())
-                        + members.stream().map(id -> " <@" + id + ">").collect(Collectors.joining()),
-                blocks);
+        blocks.addAll(SlackButtons.commandButtons(layout.buttons()));
+        layout.link().map(SlackButtons::linkButton).ifPresent(blocks::add);
+        var mentionText = members.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
+        return new SlackMessage(fallbackText(layout.notificationLines()) + mentionText, blocks);
     }
 
-    static RenderedNotice<SlackMessage> rendered(MessageLayout messageLayout) {
-        return new RenderedNotice<>(toMessage(messageLayout), messageLayout.file());
+    static RenderedNotice<SlackMessage> rendered(MessageLayout layout) {
+        return new RenderedNotice<>(toMessage(layout), layout.file());
     }
 
     /// Returns the `text` of a message, with as many lines as fit its budget.
@@ -144,16 +142,8 @@ final class BlockWriter {
         var element = RichTextSectionElement.Text.builder().text(text);
         return switch (style) {
             case PLAIN, TIME, RELATIVE -> element.build();
-            case BOLD ->
-                element.style(RichTextSectionElement.TextStyle.builder()
-                                .bold(true)
-                                .build())
-                        .build();
-            case CODE ->
-                element.style(RichTextSectionElement.TextStyle.builder()
-                                .code(true)
-                                .build())
-                        .build();
+            case BOLD -> element.style(TextStyle.builder().bold(true).build()).build();
+            case CODE -> element.style(TextStyle.builder().code(true).build()).build();
         };
     }
 
@@ -166,8 +156,6 @@ final class BlockWriter {
     }
 
     private static RichTextBlock richTextBlock(RichTextElement part) {
-        return RichTextBlock.builder()
-                .elements(List.of((com.slack.api.model.block.element.BlockElement) part))
-                .build();
+        return RichTextBlock.builder().elements(List.of((BlockElement) part)).build();
     }
 }

@@ -23,11 +23,10 @@ public final class PlanInModal {
     /// thread before the modal is opened.
     public static boolean fitsModal(Card card) {
         var lines = FullPlanLayout.lines(card);
+        var bytes =
+                lines.stream().mapToInt(line -> jsonBytes(line.toPlainText())).sum();
         return Line.countCharacters(lines) <= SlackLimits.MODAL
-                && lines.stream()
-                                .mapToInt(line -> jsonBytes(line.toPlainText()))
-                                .sum()
-                        <= SlackLimits.MODAL_BYTES
+                && bytes <= SlackLimits.MODAL_BYTES
                 && lines.stream().allMatch(line -> line.length() < SlackLimits.BLOCK - 1);
     }
 

@@ -22,43 +22,41 @@ final class SlackButtons {
     /// - `whole`: whether the card shows every step
     static List<LayoutBlock> of(Card card, boolean whole) {
         var choices = CardButtons.of(card, whole);
-        return choices.isEmpty()
-                ? List.of()
-                : List.of(ActionsBlock.builder()
-                        .elements(choices.stream()
-                                .map(cardButton -> toButton(card, cardButton))
-                                .toList())
-                        .build());
+        return toRow(choices.stream().map(choice -> toButton(card, choice)).toList());
     }
 
-    private static BlockElement toButton(Card card, CardButton cardButton) {
+    private static List<LayoutBlock> toRow(List<BlockElement> buttons) {
+        return buttons.isEmpty()
+                ? List.of()
+                : List.of(ActionsBlock.builder().elements(buttons).build());
+    }
+
+    private static BlockElement toButton(Card card, CardButton choice) {
         var cluster = card.request().plan().ask().cluster().value();
         var button = ButtonElement.builder()
-                .actionId(cardButton.id().id())
+                .actionId(choice.id().id())
                 .value(card.request().plan().digest().hex())
-                .text(BlockWriter.plainText(cardButton.label()))
+                .text(BlockWriter.plainText(choice.label()))
                 .accessibilityLabel(TextEscaper.truncate(
-                        TextEscaper.escapeLabel(cardButton.label() + ", plan " + shortDigest(card) + ", " + cluster),
-                        75));
-        switch (cardButton.weight()) {
+                        TextEscaper.escapeLabel(choice.label() + ", plan " + shortDigest(card) + ", " + cluster), 75));
+        switch (choice.weight()) {
             case PLAIN -> {}
             case PRIMARY -> button.style("primary");
             case DANGER -> button.style("danger");
         }
-        if (cardButton.id() == ButtonId.APPROVE) {
-            button.confirm(confirmDialog(card, cardButton, "Approve plan " + shortDigest(card) + "?"));
-        } else if (cardButton.id() == ButtonId.ABORT) {
-            button.confirm(confirmDialog(card, cardButton, "Abort run of plan " + shortDigest(card) + "?"));
+        if (choice.id() == ButtonId.APPROVE) {
+            button.confirm(confirmDialog(card, choice, "Approve plan " + shortDigest(card) + "?"));
+        } else if (choice.id() == ButtonId.ABORT) {
+            button.confirm(confirmDialog(card, choice, "Abort run of plan " + shortDigest(card) + "?"));
         }
         return button.build();
     }
 
-    private static ConfirmationDialogObject confirmDialog(Card card, CardButton cardButton, String title) {
+    private static ConfirmationDialogObject confirmDialog(Card card, CardButton choice, String title) {
         return ConfirmationDialogObject.builder()
                 .title(BlockWriter.plainText(title))
-                .text(BlockWriter.plainText(TextEscaper.truncate(
-                        TextEscaper.escapeLabel(CardButtons.confirmationText(card, cardButton.id())), 300)))
-                .confirm(BlockWriter.plainText(cardButton.label()))
+                .text(BlockWriter.labelText(CardButtons.confirmationText(card, choice.id()), 300))
+                .confirm(BlockWriter.plainText(choice.label()))
                 .deny(BlockWriter.plainText("Go back"))
                 .build();
     }
@@ -75,16 +73,12 @@ final class SlackButtons {
 
     /// Returns buttons that each say a command.
     static List<LayoutBlock> commandButtons(List<CommandButton> buttons) {
-        return buttons.isEmpty()
-                ? List.of()
-                : List.of(ActionsBlock.builder()
-                        .elements(buttons.stream()
-                                .<BlockElement>map(button -> ButtonElement.builder()
-                                        .actionId(ButtonId.SAY + button.command())
-                                        .value(button.command())
-                                        .text(BlockWriter.plainText(button.label()))
-                                        .build())
-                                .toList())
-                        .build());
+        return toRow(buttons.stream()
+                .<BlockElement>map(button -> ButtonElement.builder()
+                        .actionId(ButtonId.SAY + button.command())
+                        .value(button.command())
+                        .text(BlockWriter.plainText(button.label()))
+                        .build())
+                .toList());
     }
 }

@@ -4,9 +4,7 @@ import com.slack.api.model.block.InputBlock;
 import com.slack.api.model.block.LayoutBlock;
 import com.slack.api.model.block.element.PlainTextInputElement;
 import com.slack.api.model.view.View;
-import com.slack.api.model.view.ViewClose;
-import com.slack.api.model.view.ViewSubmit;
-import com.slack.api.model.view.ViewTitle;
+import com.slack.api.model.view.Views;
 import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Line;
@@ -85,25 +83,17 @@ public final class SlackModals {
     }
 
     private static View buildModal(Card card, String id, String verb, String metadata, List<LayoutBlock> blocks) {
+        var title = verb + " plan " + card.request().plan().digest().brief();
         return View.builder()
                 .type("modal")
                 .callbackId(id)
                 .privateMetadata(metadata)
-                .title(ViewTitle.builder()
-                        .type("plain_text")
-                        .text(verb + " plan " + card.request().plan().digest().brief())
-                        .emoji(false)
-                        .build())
-                .submit(ViewSubmit.builder()
-                        .type("plain_text")
-                        .text(verb + " plan")
-                        .emoji(false)
-                        .build())
-                .close(ViewClose.builder()
-                        .type("plain_text")
-                        .text("Go back")
-                        .emoji(false)
-                        .build())
+                .title(Views.viewTitle(
+                        label -> label.type("plain_text").text(title).emoji(false)))
+                .submit(Views.viewSubmit(
+                        label -> label.type("plain_text").text(verb + " plan").emoji(false)))
+                .close(Views.viewClose(
+                        label -> label.type("plain_text").text("Go back").emoji(false)))
                 .blocks(blocks)
                 .build();
     }

@@ -3,11 +3,11 @@ package dev.quorate.chat.slack.cards;
 import com.slack.api.model.block.InputBlock;
 import com.slack.api.model.block.LayoutBlock;
 import com.slack.api.model.block.composition.OptionObject;
+import com.slack.api.model.block.element.BlockElement;
 import com.slack.api.model.block.element.PlainTextInputElement;
 import com.slack.api.model.block.element.StaticSelectElement;
 import com.slack.api.model.view.View;
-import com.slack.api.model.view.ViewSubmit;
-import com.slack.api.model.view.ViewTitle;
+import com.slack.api.model.view.Views;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.layout.CardHeadline;
@@ -32,7 +32,7 @@ public final class SlackViews {
 
     private SlackViews() {}
 
-    /// Builds the form. Each input is named after a field of an Offer. `reason` is the initial text of its input.
+    /// Builds the form. Each input is named after a field of a command. `reason` is the initial text of its input.
     public static View planRequestForm(
             String channel,
             List<CommandForm> offers,
@@ -43,32 +43,19 @@ public final class SlackViews {
         if (!reason.isBlank()) {
             text.initialValue(TextEscaper.truncate(TextEscaper.escapeForChat(reason), LONGEST_REASON));
         }
+        var commands =
+                offers.stream().map(offer -> CompletionItem.of(offer.head())).toList();
         return View.builder()
                 .type("modal")
                 .callbackId(ASK)
                 .privateMetadata(channel)
-                .title(ViewTitle.builder()
-                        .type("plain_text")
-                        .text("Ask for a plan")
-                        .build())
-                .submit(ViewSubmit.builder()
-                        .type("plain_text")
-                        .text("Post the plan")
-                        .build())
+                .title(Views.viewTitle(label -> label.type("plain_text").text("Ask for a plan")))
+                .submit(Views.viewSubmit(label -> label.type("plain_text").text("Post the plan")))
                 .blocks(List.of(
-                        selectMenu(
-                                "command",
-                                "What to do",
-                                offers.stream()
-                                        .map(commandForm -> CompletionItem.of(commandForm.head()))
-                                        .toList()),
+                        selectMenu("command", "What to do", commands),
                         selectMenu("cluster", "Cluster", clusters),
                         selectMenu("member", "Member", members),
-                        InputBlock.builder()
-                                .blockId("reason")
-                                .label(BlockWriter.plainText("Reason"))
-                                .element(text.build())
-                                .build(),
+                        inputBlock("reason", "Reason", text.build()),
                         BlockWriter.smallPrintBlock("Nothing runs before a second person approves.")))
                 .build();
     }
@@ -79,18 +66,21 @@ public final class SlackViews {
                 .limit(MOST_OPTIONS)
                 .map(one -> OptionObject.builder()
                         .value(one.value())
-                        .text(BlockWriter.plainText(
-                                TextEscaper.truncate(TextEscaper.escapeLabel(one.label()), LONGEST_OPTION)))
+                        .text(BlockWriter.labelText(one.label(), LONGEST_OPTION))
                         .build())
                 .toList();
         var menu = StaticSelectElement.builder().actionId(id).options(options);
         if (options.size() == 1) {
             menu.initialOption(options.getFirst());
         }
+        return inputBlock(id, label, menu.build());
+    }
+
+    private static LayoutBlock inputBlock(String id, String label, BlockElement element) {
         return InputBlock.builder()
                 .blockId(id)
                 .label(BlockWriter.plainText(label))
-                .element(menu.build())
+                .element(element)
                 .build();
     }
 
@@ -105,13 +95,15 @@ public final class SlackViews {
         clusters.entrySet().stream()
                 .sorted(Comparator.comparing(cluster -> cluster.getValue().isEmpty()))
                 .forEach(cluster -> {
-                    lines.add(
-                            Line.bold(cluster.getKey()).and(cluster.getValue().isEmpty() ? ": nothing is open" : ":"));
-                    cluster.getValue()
-                            .forEach(card -> lines.add(Line.of("    " + CardHeadline.of(card) + ", plan "
-                                            + card.request().plan().digest().brief() + ", asked by "
-                                            + card.request().asker() + " at ")
-                                    .andTime(card.request().posted())));
+                    var cards = cluster.getValue();
+                    lines.add(Line.bold(cluster.getKey()).and(cards.isEmpty() ? ": nothing is open" : ":"));
+                    for (var card : cards) {
+                        var request = card.request();
+                        var plan = CardHeadline.of(card) + ", plan "
+                                + request.plan().digest().brief();
+                        var asked = Line.of("    " + plan + ", asked by " + request.asker() + " at ");
+                        lines.add(asked.andTime(request.posted()));
+                    }
                 });
         var blocks = new ArrayList<LayoutBlock>(List.of(BlockWriter.headerBlock("Clusters, plans and runs")));
         blocks.addAll(BlockWriter.textBlocks(lines.stream().limit(MOST_LINES).toList()));

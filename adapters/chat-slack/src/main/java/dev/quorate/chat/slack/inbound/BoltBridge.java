@@ -65,12 +65,10 @@ final class BoltBridge {
     /// Keeps unknown payloads from Bolt, which would log their whole content or fail on them.
     private static boolean isKnownPayload(JsonObject payload) {
         var type = JsonFields.getText(payload, "type");
+        var event = JsonFields.getObject(payload, "event").orElseGet(JsonObject::new);
         return !JsonFields.getText(payload, "command").isEmpty()
                 || KNOWN.contains(type)
                 || (type.equals("event_callback")
-                        && JsonFields.getObject(payload, "event")
-                                .filter(event ->
-                                        !JsonFields.getText(event, "type").isEmpty())
-                                .isPresent());
+                        && !JsonFields.getText(event, "type").isEmpty());
     }
 }

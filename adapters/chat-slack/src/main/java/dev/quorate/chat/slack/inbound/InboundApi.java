@@ -76,10 +76,8 @@ final class InboundApi implements FormOpener {
                     : errorToResult(method, tokenFile, String.valueOf(answer.getError()));
         } catch (SlackApiException e) {
             var wait = parseRetryAfter(e);
-            return wait.isZero()
-                    ? new Result.Unreached<>(
-                            method + " was answered " + e.getResponse().code())
-                    : new Result.Later<>(wait);
+            var why = method + " was answered " + e.getResponse().code();
+            return wait.isZero() ? new Result.Unreached<>(why) : new Result.Later<>(wait);
         } catch (IOException e) {
             return new Result.Unreached<>(method + " got no answer: " + e.getMessage());
         } catch (RuntimeException e) {
@@ -90,10 +88,12 @@ final class InboundApi implements FormOpener {
     }
 
     private static <T> Result<T> errorToResult(String method, String tokenFile, String error) {
-        return ConnectionAdvice.forError(error, tokenFile)
-                .<Result<T>>map(advice -> new Result.Refused<>(
-                        error, "Slack refused " + method + " with `" + error + "`. " + advice, Result.Scope.ACCOUNT))
-                .orElseGet(() -> new Result.Unreached<>(method + " was answered `" + error + "`"));
+        var advice = ConnectionAdvice.forError(error, tokenFile);
+        if (advice.isEmpty()) {
+            return new Result.Unreached<>(method + " was answered `" + error + "`");
+        }
+        var whatToDo = "Slack refused " + method + " with `" + error + "`. " + advice.get();
+        return new Result.Refused<>(error, whatToDo, Result.Scope.ACCOUNT);
     }
 
     private static Duration parseRetryAfter(SlackApiException e) {

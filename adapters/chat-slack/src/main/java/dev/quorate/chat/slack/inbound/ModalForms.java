@@ -6,7 +6,7 @@ import java.util.Optional;
 /// Supplies the forms that open on a click. The inbound side adds their purpose and their button's location (callback
 /// id and private metadata); the implementation decides the rest.
 ///
-/// Input is read by the ids of the input blocks: `REASON` and `CLUSTER` of `Modals`.
+/// Input is read by the ids of the input blocks: `REASON` and `CLUSTER` of `SlackModals`.
 public interface ModalForms {
     /// Returns the form that asks why the plan with this digest is denied.
     View denialForm(String digest);

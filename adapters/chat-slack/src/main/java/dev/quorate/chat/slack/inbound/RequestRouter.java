@@ -28,6 +28,7 @@ record RequestRouter(
         SlackClickHandler clicks,
         Predicate<String> isAbsent)
         implements Middleware {
+    private static final String JSON = "application/json";
     private static final String WHY =
             "{\"response_action\":\"errors\",\"errors\":{\"" + SlackModals.REASON + "\":\"Say why.\"}}";
 
@@ -43,32 +44,22 @@ record RequestRouter(
             }
             case SlashCommandRequest command -> {
                 onSlashCommand(command.getPayload());
-                yield isAbsent.test(
-                                Objects.requireNonNullElse(command.getPayload().getChannelId(), ""))
-                        ? jsonResponse(inviteHintJson())
-                        : Response.ok();
+                var channel = Objects.requireNonNullElse(command.getPayload().getChannelId(), "");
+                yield isAbsent.test(channel) ? okResponse(JSON, inviteHintJson()) : Response.ok();
             }
             case BlockActionRequest click -> {
                 clicks.onClick(click.getPayload());
                 yield Response.ok();
             }
-            case ViewSubmissionRequest form -> clicks.onSubmit(form.getPayload()) ? Response.ok() : jsonResponse(WHY);
-            case UrlVerificationRequest verification ->
-                Response.builder()
-                        .statusCode(200)
-                        .contentType("text/plain")
-                        .body(verification.getChallenge())
-                        .build();
+            case ViewSubmissionRequest form ->
+                clicks.onSubmit(form.getPayload()) ? Response.ok() : okResponse(JSON, WHY);
+            case UrlVerificationRequest verification -> okResponse("text/plain", verification.getChallenge());
             default -> Response.ok();
         };
     }
 
-    private static Response jsonResponse(String body) {
-        return Response.builder()
-                .statusCode(200)
-                .contentType("application/json")
-                .body(body)
-                .build();
+    private static Response okResponse(String type, String body) {
+        return Response.builder().statusCode(200).contentType(type).body(body).build();
     }
 
     /// Slack offers the command in every channel, but lets the bot answer only in channels that it has joined.

@@ -6,6 +6,7 @@ import dev.quorate.chat.slack.api.SlackClient;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.cards.SlackViews;
 import dev.quorate.core.command.CommandForm;
+import dev.quorate.core.command.FormField;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.delivery.chat.TypedText;
 import dev.quorate.core.layout.ButtonId;
@@ -62,40 +63,32 @@ public record ShortcutAndHomeHandler(
         var room = location.toPlace().room();
         var members = menus.candidates().apply(Phrase.Kind.MEMBER, room);
         var known = !overviewFor(location.user()).isEmpty();
-        if (!known
-                || members.isEmpty()
-                || !(api.openModal(
-                                location.at(),
-                                SlackViews.planRequestForm(
-                                        location.channel(),
-                                        offersForForm(),
-                                        menus.candidates().apply(Phrase.Kind.CLUSTER, room),
-                                        members,
-                                        message))
-                        instanceof Result.Done)) {
-            replies.replyPrivately(
-                    location, "I cannot open the form here. Type `/quorate help` in a room of the cluster.");
+        if (known && !members.isEmpty()) {
+            var clusters = menus.candidates().apply(Phrase.Kind.CLUSTER, room);
+            var form = SlackViews.planRequestForm(location.channel(), offersForForm(), clusters, members, message);
+            if (api.openModal(location.at(), form) instanceof Result.Done) {
+                return;
+            }
         }
+        replies.replyPrivately(location, "I cannot open the form here. Type `/quorate help` in a room of the cluster.");
     }
 
     /// Returns the requests for a plan that take a member and require no field that the form lacks.
     private List<CommandForm> offersForForm() {
         return menus.offers().stream()
-                .filter(commandForm -> commandForm.requestsPlan()
-                        && commandForm.fields().stream()
-                                .anyMatch(field -> field.name().equals("member"))
-                        && commandForm.fields().stream()
-                                .allMatch(field -> !field.required() || IN_FORM.contains(field.name())))
+                .filter(CommandForm::requestsPlan)
+                .filter(offer -> offer.fields().stream().map(FormField::name).anyMatch("member"::equals))
+                .filter(offer ->
+                        offer.fields().stream().allMatch(field -> !field.required() || IN_FORM.contains(field.name())))
                 .toList();
     }
 
     private void onSubmit(JsonObject payload, String user) {
         if (textAt(payload, "view.callback_id").equals(SlackViews.ASK)) {
+            var words = inputValue(payload, "command") + " " + inputValue(payload, "member") + " on "
+                    + inputValue(payload, "cluster") + " because " + inputValue(payload, "reason");
             SlackLocation.ofCommand(textAt(payload, "view.private_metadata"), textAt(payload, "view.id"), user)
-                    .ifPresent(location -> handle(
-                            location,
-                            inputValue(payload, "command") + " " + inputValue(payload, "member") + " on "
-                                    + inputValue(payload, "cluster") + " because " + inputValue(payload, "reason")));
+                    .ifPresent(location -> handle(location, words));
         }
     }
 

@@ -94,8 +94,7 @@ final class SignedRequestHandler extends Handler.Abstract {
         } else if (intake.isEmpty()) {
             sendStatus(response, 503, callback);
         } else {
-            handleBody(
-                    intake.get(), new String(body, StandardCharsets.UTF_8), copyHeaders(request), response, callback);
+            handleBody(intake.get(), request, body, response, callback);
         }
     }
 
@@ -113,13 +112,10 @@ final class SignedRequestHandler extends Handler.Abstract {
     }
 
     private static void handleBody(
-            BoltBridge boltBridge,
-            String body,
-            Map<String, List<String>> headers,
-            Response response,
-            Callback callback) {
+            BoltBridge bridge, Request request, byte[] body, Response response, Callback callback) {
+        var headers = copyHeaders(request);
         try {
-            var answer = boltBridge.handleBody(body, headers);
+            var answer = bridge.handleBody(new String(body, StandardCharsets.UTF_8), headers);
             response.setStatus(answer.getStatusCode());
             var text = answer.getBody() == null ? "" : answer.getBody();
             if (!text.isEmpty()) {

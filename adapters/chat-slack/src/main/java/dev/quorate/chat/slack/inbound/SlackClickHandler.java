@@ -40,19 +40,18 @@ record SlackClickHandler(
     }
 
     void onClick(BlockActionPayload payload) {
-        parseClick(payload).ifPresent(click -> {
-            if (isCurrentCard(click.form())) {
-                dispatch(click);
-            } else {
-                rejectStaleClick(click.location(), click.delivery());
-            }
-        });
+        parseClick(payload)
+                .filter(click -> checkCard(click.form(), click.location(), click.delivery()))
+                .ifPresent(this::dispatch);
     }
 
-    private void rejectStaleClick(SlackLocation location, String delivery) {
-        if (deduplicator.isFirst(delivery)) {
+    /// Returns whether the input came from the plan's current card. If not, it tells the person, once.
+    private boolean checkCard(FormContext form, SlackLocation location, String delivery) {
+        var isCurrent = isCurrentCard(form);
+        if (!isCurrent && deduplicator.isFirst(delivery)) {
             replies.replyPrivately(location, ButtonId.NOT_ON_CARD);
         }
+        return isCurrent;
     }
 
     private void dispatch(Click click) {
@@ -114,13 +113,8 @@ record SlackClickHandler(
         }
         var delivery = "view/" + orEmpty(view.getId());
         SlackLocation.inThread(form.get().channel(), form.get().root(), orEmpty(user.getId()))
-                .ifPresent(location -> {
-                    if (isCurrentCard(form.get())) {
-                        handle(location, words, delivery);
-                    } else {
-                        rejectStaleClick(location, delivery);
-                    }
-                });
+                .filter(location -> checkCard(form.get(), location, delivery))
+                .ifPresent(location -> handle(location, words, delivery));
         return true;
     }
 
@@ -129,11 +123,9 @@ record SlackClickHandler(
     }
 
     private boolean isCurrentCard(FormContext form) {
+        var clicked = Optional.of(new CardLocation(form.channel(), form.card()));
         return DIGEST.matcher(form.digest()).matches()
-                && messageIndex
-                        .awaitCard(form.digest(), clock)
-                        .filter(new CardLocation(form.channel(), form.card())::equals)
-                        .isPresent();
+                && messageIndex.awaitCard(form.digest(), clock).equals(clicked);
     }
 
     /// Parses a click. Empty if it comes from another workspace or is not on one of our buttons.

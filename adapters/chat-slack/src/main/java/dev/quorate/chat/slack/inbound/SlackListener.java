@@ -45,20 +45,13 @@ public record SlackListener(
     }
 
     Function<BotIdentity, BoltBridge> bridgeFactory(FormOpener formOpener) {
-        return self -> new BoltBridge(
-                slack,
-                new RequestRouter(
-                        self,
-                        handler,
-                        new SlackEventHandler(
-                                self,
-                                messageIndex,
-                                handler,
-                                new OutsiderRejecter(replies, clock, new Deduplicator()),
-                                changed),
-                        new SlackClickHandler(
-                                self, messageIndex, handler, modals, formOpener, replies, clock, new Deduplicator()),
-                        isAbsent),
-                payload -> surfaces.accept(self, payload));
+        return self -> {
+            var outsiders = new OutsiderRejecter(replies, clock, new Deduplicator());
+            var events = new SlackEventHandler(self, messageIndex, handler, outsiders, changed);
+            var clicks = new SlackClickHandler(
+                    self, messageIndex, handler, modals, formOpener, replies, clock, new Deduplicator());
+            var router = new RequestRouter(self, handler, events, clicks, isAbsent);
+            return new BoltBridge(slack, router, payload -> surfaces.accept(self, payload));
+        };
     }
 }
