@@ -19,10 +19,9 @@ public record AnsibleInventory(List<InventoryHost> hosts, List<String> unread) {
         var files = new InventoryFiles(source);
         var names = findEtcdHosts(source, files.groups());
         if (names.isEmpty()) {
+            var advice = files.skippedFileReasons().stream().findFirst();
             throw new InventoryException(source + " has no host in a group whose name contains etcd. "
-                    + files.skippedFileReasons().stream()
-                            .findFirst()
-                            .orElse("Name a member instead, with --endpoints HOST."));
+                    + advice.orElse("Name a member instead, with --endpoints HOST."));
         }
         var hosts = new ArrayList<InventoryHost>();
         for (var name : names.stream().limit(most).toList()) {

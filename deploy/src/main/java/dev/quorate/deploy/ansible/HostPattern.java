@@ -56,13 +56,8 @@ record HostPattern(List<String> names, OptionalInt port) {
         }
         for (var at = first; at <= last; at += range.group(5) == null ? 1 : Integer.parseInt(range.group(5))) {
             var item = letters ? LETTERS.substring(at, at + 1) : Integer.toString(at);
-            expandRanges(
-                    text.substring(0, range.start())
-                            + "0".repeat(Math.max(0, width - item.length()))
-                            + item
-                            + text.substring(range.end()),
-                    names,
-                    where);
+            var padded = "0".repeat(Math.max(0, width - item.length())) + item;
+            expandRanges(text.substring(0, range.start()) + padded + text.substring(range.end()), names, where);
         }
     }
 

@@ -31,9 +31,8 @@ final class HostVariables {
     /// The value of the first of `names` that is set. An empty value counts as none.
     Optional<String> resolveFirst(String instead, String... names) throws InventoryException {
         for (var name : names) {
-            var text = new Resolver(name, instead)
-                    .resolveText(findNode(name), name)
-                    .strip();
+            var resolver = new Resolver(name, instead);
+            var text = resolver.resolveText(findNode(name), name).strip();
             if (!text.isEmpty()) {
                 return Optional.of(text);
             }

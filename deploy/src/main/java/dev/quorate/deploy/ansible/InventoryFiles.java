@@ -42,12 +42,11 @@ final class InventoryFiles {
             return;
         }
         var files = listFilesBelow(source, PASSED_OVER.asMatchPredicate().negate());
-        readAll(files.stream().filter(file -> !fileName(file).endsWith(".ini")).toList());
+        Predicate<Path> isIni = file -> fileName(file).endsWith(".ini");
+        readAll(files.stream().filter(isIni.negate()).toList());
         // Ansible before 2.19 passes over *.ini in a folder. Where there is nothing else, they must be meant.
         if (!groups.hasHosts()) {
-            readAll(files.stream()
-                    .filter(file -> fileName(file).endsWith(".ini"))
-                    .toList());
+            readAll(files.stream().filter(isIni).toList());
         }
     }
 
@@ -122,12 +121,12 @@ final class InventoryFiles {
             return known;
         }
         var all = new HashMap<String, JsonNode>();
-        for (var file : Files.isDirectory(found.get())
-                ? listFilesBelow(found.get(), OF_VARIABLES.asMatchPredicate())
-                : List.of(found.get())) {
+        var path = found.get();
+        var files = Files.isDirectory(path) ? listFilesBelow(path, OF_VARIABLES.asMatchPredicate()) : List.of(path);
+        for (var file : files) {
             all.putAll(readVariables(file));
         }
-        variables.put(found.get(), all);
+        variables.put(path, all);
         return all;
     }
 
@@ -147,10 +146,8 @@ final class InventoryFiles {
     private List<Path> listFilesBelow(Path folder, Predicate<String> wanted) throws InventoryException {
         var files = new ArrayList<Path>();
         try (var entries = Files.list(folder)) {
-            for (var entry : entries.filter(one -> wanted.test(fileName(one)))
-                    .limit(MOST_FILES + 1)
-                    .sorted()
-                    .toList()) {
+            var chosen = entries.filter(one -> wanted.test(fileName(one))).limit(MOST_FILES + 1);
+            for (var entry : chosen.sorted().toList()) {
                 if (++listed > MOST_FILES) {
                     throw new InventoryException(
                             source + " has more than " + MOST_FILES + " files. Name the file that lists the hosts.");

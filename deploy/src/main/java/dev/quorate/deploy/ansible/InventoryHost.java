@@ -31,11 +31,8 @@ public final class InventoryHost {
 
     /// What Ansible hands to `ssh`: an address, or a name of ~/.ssh/config.
     public Address sshName() throws InventoryException {
-        return parseAddress(
-                "ansible_host",
-                variables
-                        .resolveFirst(BY_ENDPOINT, "ansible_ssh_host", "ansible_host")
-                        .orElse(name));
+        var written = variables.resolveFirst(BY_ENDPOINT, "ansible_ssh_host", "ansible_host");
+        return parseAddress("ansible_host", written.orElse(name));
     }
 
     /// Where etcd is expected: Kubespray's `access_ip` or `ip`, else where Ansible logs in. `passedOver` hears of a
@@ -61,10 +58,8 @@ public final class InventoryHost {
     public boolean isAt(Address address) {
         for (var variable : List.of("inventory_hostname", "access_ip", "ip", "ansible_ssh_host", "ansible_host")) {
             try {
-                if (variables
-                        .resolveFirst("", variable)
-                        .filter(address.value()::equalsIgnoreCase)
-                        .isPresent()) {
+                var value = variables.resolveFirst("", variable);
+                if (value.filter(address.value()::equalsIgnoreCase).isPresent()) {
                     return true;
                 }
             } catch (InventoryException _) {
@@ -79,23 +74,15 @@ public final class InventoryHost {
     public List<String> sshOptions(boolean withUser, Consumer<String> leftOut) throws InventoryException {
         var options = new ArrayList<String>();
         if (withUser) {
-            resolveMatching(
-                            "[A-Za-z_][\\w.-]{0,31}",
-                            "a login",
-                            "Name the login with --ssh-user.",
-                            "ansible_ssh_user",
-                            "ansible_user")
+            var instead = "Name the login with --ssh-user.";
+            resolveMatching("[A-Za-z_][\\w.-]{0,31}", "a login", instead, "ansible_ssh_user", "ansible_user")
                     .ifPresent(user -> options.add("-oUser=" + user));
         }
         resolveMatching("[1-9]\\d{0,4}", "a port", BY_SSH_CONFIG, "ansible_ssh_port", "ansible_port")
                 .ifPresent(port -> options.add("-oPort=" + port));
         try {
-            resolveMatching(
-                            "[^\"\\p{Cntrl}]+",
-                            "a path",
-                            "",
-                            "ansible_ssh_private_key_file",
-                            "ansible_private_key_file")
+            var form = "[^\"\\p{Cntrl}]+";
+            resolveMatching(form, "a path", "", "ansible_ssh_private_key_file", "ansible_private_key_file")
                     .ifPresent(key -> options.add("-oIdentityFile=\"" + key + "\""));
         } catch (InventoryException e) {
             leftOut.accept(e.line() + "Your own ssh has to find that key.");
@@ -107,8 +94,8 @@ public final class InventoryHost {
     }
 
     private List<String> parseSshArguments(String variable, Consumer<String> leftOut) throws InventoryException {
-        var words = ShellWords.split(
-                        variables.resolveFirst(BY_SSH_CONFIG, variable).orElse(""), false)
+        var arguments = variables.resolveFirst(BY_SSH_CONFIG, variable).orElse("");
+        var words = ShellWords.split(arguments, false)
                 .orElseThrow(() -> variables.invalidVariable(variable, "a quote is not closed", "Close it."));
         var options = new ArrayList<String>();
         for (var at = 0; at < words.size(); at++) {

@@ -41,15 +41,15 @@ record DiscordService(
         var section = field.asSection(List.of("token-file", "guilds", "api-url", "gateway-url", CaFileSetting.KEY));
         var example = "[\"290926798626357999\"]";
         var guilds = section.require("guilds", example);
-        guilds.asTexts(example).stream()
-                .filter(id -> !ID.matcher(id).matches())
-                .findFirst()
-                .ifPresent(id -> {
-                    throw guilds.error(id + " is not the id of a guild; write " + example);
-                });
+        var ids = guilds.asTexts(example);
+        for (var id : ids) {
+            if (!ID.matcher(id).matches()) {
+                throw guilds.error(id + " is not the id of a guild; write " + example);
+            }
+        }
         return new DiscordService(
                 section.requireSecretFile("token-file", "discord-token"),
-                Set.copyOf(guilds.asTexts(example)),
+                Set.copyOf(ids),
                 section.findBaseUrl("api-url").orElse(OWN),
                 section.find("gateway-url").map(url -> url.asUrl("wss", "ws")),
                 OutboundNetwork.read(section));

@@ -67,15 +67,13 @@ record OutboundNetwork(Optional<Path> caFile) {
         } catch (ConnectionBlocked e) {
             return Optional.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.advice()));
         } catch (IOException e) {
-            return Optional.of(new SetupCheckResult(
-                    Grade.BAD,
-                    "no answer from " + (isApi ? url.toString() : server)
-                            + proxy.map(it -> " through " + it).orElse(" without a proxy") + " ("
-                            + e.getMessage() + ")",
-                    proxy.isPresent()
-                            ? "check that address, and whether the proxy lets TLS pass"
-                            : "check that address and the network. If it takes a proxy, set HTTPS_PROXY for"
-                                    + " the service and for this command"));
+            var way = proxy.map(it -> " through " + it).orElse(" without a proxy");
+            var what = "no answer from " + (isApi ? url.toString() : server) + way + " (" + e.getMessage() + ")";
+            var instead = proxy.isPresent()
+                    ? "check that address, and whether the proxy lets TLS pass"
+                    : "check that address and the network. If it takes a proxy, set HTTPS_PROXY for"
+                            + " the service and for this command";
+            return Optional.of(new SetupCheckResult(Grade.BAD, what, instead));
         }
     }
 }

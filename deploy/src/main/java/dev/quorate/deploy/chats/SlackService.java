@@ -26,6 +26,8 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
             new ChatKind.IdFormat(Pattern.compile("[CDG][A-Z0-9]{2,20}"), "slack:C024BE91L"),
             SlackService::read);
 
+    private static final List<String> KEYS = List.of(
+            "mode", "bot-token-file", "app-token-file", "listen", "signing-secret-file", "api-url", CaFileSetting.KEY);
     private static final String OWN = "https://slack.com/api/";
     private static final Pattern LISTEN = Pattern.compile("(?:\\[[0-9A-Fa-f:]+]|[A-Za-z0-9.-]+):([0-9]{1,5})");
 
@@ -45,14 +47,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
     }
 
     private static ChatService read(YamlField field) {
-        var section = field.asSection(List.of(
-                "mode",
-                "bot-token-file",
-                "app-token-file",
-                "listen",
-                "signing-secret-file",
-                "api-url",
-                CaFileSetting.KEY));
+        var section = field.asSection(KEYS);
         var mode = section.require("mode", "socket");
         var read = switch (mode.asText("socket or http")) {
             case "socket" -> readSocketMode(section);
@@ -126,14 +121,12 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
 
     private SlackChat createChat(Dependencies dependencies) throws IOException {
         var secret = mode.secret().readAs(SlackToken::new);
-        var settings = new SlackSettings(
-                apiUrl,
-                botToken.readAs(SlackToken::new),
-                switch (mode) {
-                    case SocketMode _ -> new SlackSettings.Mode.Socket(secret);
-                    case HttpMode http -> new SlackSettings.Mode.Http(http.address(), secret);
-                },
-                way.createNetwork());
+        var token = botToken.readAs(SlackToken::new);
+        SlackSettings.Mode listening = switch (mode) {
+            case SocketMode _ -> new SlackSettings.Mode.Socket(secret);
+            case HttpMode http -> new SlackSettings.Mode.Http(http.address(), secret);
+        };
+        var settings = new SlackSettings(apiUrl, token, listening, way.createNetwork());
         return new SlackChat(settings, dependencies.forChat(name()));
     }
 

@@ -56,37 +56,24 @@ public final class CheckRunner {
             throws InterruptedException {
         var executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            var chats = new ArrayList<>(
-                    List.of(new RunningCheck("chats", executor.submit(() -> ConsoleCheck.run(configuration)))));
-            configuration
-                    .chats()
-                    .services()
-                    .forEach(service -> chats.add(new RunningCheck(
-                            service.name(),
-                            executor.submit(() -> ChatServiceCheck.run(configuration, service, clock)))));
+            var chats = new ArrayList<RunningCheck>();
+            chats.add(new RunningCheck("chats", executor.submit(() -> ConsoleCheck.run(configuration))));
+            for (var service : configuration.chats().services()) {
+                var running = executor.submit(() -> ChatServiceCheck.run(configuration, service, clock));
+                chats.add(new RunningCheck(service.name(), running));
+            }
             var paging = new RunningCheck("paging", executor.submit(() -> checkPaging(executor)));
             var store = new RunningCheck("store", executor.submit(() -> StoreCheck.run(configuration.store())));
             var results = await(List.of(store));
             results.addAll(PolicyCheck.run(configuration));
             results.addAll(SshCertificateCheck.run(configuration, clock.now()));
             var done = new AtomicInteger();
-            BatchRunner.map(connectedClusters, connected -> {
-                        var name = connected.inventory().name();
-                        var lineage = diagnosis.map(all -> all.lineageOf(name)).orElse(Lineage.UNKNOWN);
-                        var found = await(startAccessChecks(executor, connected, lineage, diagnosis.isPresent()));
-                        var snapshots = new RunningCheck(
-                                "snapshots of " + name, executor.submit(() -> checkSnapshots(connected)));
-                        found.addAll(await(List.of(snapshots), PREFLIGHT_DEADLINE));
-                        if (diagnosis.isPresent()) {
-                            var repairs = new RunningCheck(
-                                    "preflight of " + name,
-                                    executor.submit(() -> diagnosis.get().run(connected)));
-                            found.addAll(await(List.of(repairs), PREFLIGHT_DEADLINE));
-                        }
-                        progress.accept(done.incrementAndGet());
-                        return found;
-                    })
-                    .forEach(results::addAll);
+            var byCluster = BatchRunner.map(connectedClusters, connected -> {
+                var found = checkCluster(executor, connected, diagnosis);
+                progress.accept(done.incrementAndGet());
+                return found;
+            });
+            byCluster.forEach(results::addAll);
             if (diagnosis.isPresent()) {
                 results.addAll(diagnosis.get().findDuplicates());
             }
@@ -98,6 +85,21 @@ public final class CheckRunner {
         } finally {
             executor.shutdownNow();
         }
+    }
+
+    private List<CheckLine> checkCluster(
+            ExecutorService executor, ConnectedCluster connected, Optional<ClusterDiagnosisCheck> diagnosis)
+            throws InterruptedException {
+        var name = connected.inventory().name();
+        var lineage = diagnosis.map(all -> all.lineageOf(name)).orElse(Lineage.UNKNOWN);
+        var found = await(startAccessChecks(executor, connected, lineage, diagnosis.isPresent()));
+        var snapshots = executor.submit(() -> checkSnapshots(connected));
+        found.addAll(await(List.of(new RunningCheck("snapshots of " + name, snapshots)), PREFLIGHT_DEADLINE));
+        if (diagnosis.isPresent()) {
+            var repairs = executor.submit(() -> diagnosis.get().run(connected));
+            found.addAll(await(List.of(new RunningCheck("preflight of " + name, repairs)), PREFLIGHT_DEADLINE));
+        }
+        return found;
     }
 
     private List<CheckLine> checkPaging(ExecutorService executor) throws ExecutionException, InterruptedException {

@@ -12,6 +12,7 @@ import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.DnsResolver;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.recording.LineageReader;
 import dev.quorate.deploy.config.Configuration;
@@ -55,8 +56,7 @@ public final class ClusterDiagnosisCheck {
     private static Map<ClusterName, Lineage> readLineages(Configuration configuration) {
         try (var audit = OpenStore.openReadOnly(configuration.store())) {
             var recorded = new LineageReader(audit);
-            return configuration.clusters().stream()
-                    .collect(Collectors.toMap(one -> one.inventory().name(), one -> recorded.read(one.inventory())));
+            return configuration.inventories().stream().collect(Collectors.toMap(Inventory::name, recorded::read));
         } catch (StoreException e) {
             LOG.debug("the preflight checks go without the audit record", e);
             return Map.of();
@@ -76,9 +76,8 @@ public final class ClusterDiagnosisCheck {
         var detailed = observer.observe(cluster, new Purpose.MoreDetails(seen), details)
                 .with(lineageOf(seen.name()));
         var planner = new PlanFactory(Runbooks.all()).forAdvice(cluster, clock, Purpose.Effort.LIGHT);
-        var lines = new ArrayList<>(new ClusterWarnings(
-                        detailed, new Advisor(planner, detailed).advise().findings())
-                .lines());
+        var findings = new Advisor(planner, detailed).advise().findings();
+        var lines = new ArrayList<>(new ClusterWarnings(detailed, findings).lines());
         lines.addAll(new RepairReadinessCheck(seen)
                 .toLines(preflight.check(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))));
         return lines;
@@ -86,9 +85,8 @@ public final class ClusterDiagnosisCheck {
 
     /// Compares the clusters that have been observed.
     public List<CheckLine> findDuplicates() throws InterruptedException {
-        var all = configuration.clusters().stream()
-                .flatMap(cluster ->
-                        Stream.ofNullable(observed.get(cluster.inventory().name())))
+        var all = configuration.inventories().stream()
+                .flatMap(inventory -> Stream.ofNullable(observed.get(inventory.name())))
                 .toList();
         return overlaps.findPairs(all).stream()
                 .map(ClusterDiagnosisCheck::describeOverlap)

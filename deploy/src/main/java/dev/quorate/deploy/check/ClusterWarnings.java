@@ -9,6 +9,7 @@ import dev.quorate.core.detect.host.ClockSkewDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.Mask;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,13 +19,11 @@ import java.util.stream.Stream;
 record ClusterWarnings(ClusterState seen, List<Finding> findings) {
 
     List<CheckLine> lines() {
-        return Stream.of(
-                        findings.stream().map(this::toLine),
-                        checkOwnClock().stream(),
-                        checkVersions(),
-                        seen.hosts().stream().flatMap(host -> checkSpare(host).stream()))
-                .flatMap(lines -> lines)
-                .toList();
+        var lines = new ArrayList<>(findings.stream().map(this::toLine).toList());
+        checkOwnClock().ifPresent(lines::add);
+        checkVersions().forEach(lines::add);
+        seen.hosts().forEach(host -> checkSpare(host).ifPresent(lines::add));
+        return lines;
     }
 
     /// For `quorate init`, which reads no host: only the versions, the learners, and the members without an endpoint.

@@ -17,11 +17,8 @@ final class ConsoleCheck {
     private ConsoleCheck() {}
 
     static List<CheckLine> run(Configuration configuration) {
-        return configuration
-                .chats()
-                .console()
-                .map(console -> checkConsole(console, configuration))
-                .orElse(List.of());
+        var configured = configuration.chats().console();
+        return configured.map(console -> checkConsole(console, configuration)).orElse(List.of());
     }
 
     private static List<CheckLine> checkConsole(Console console, Configuration configuration) {
@@ -62,9 +59,8 @@ final class ConsoleCheck {
 
     private static String readGroup(Path folder) {
         try {
-            return Files.readAttributes(folder, PosixFileAttributes.class)
-                    .group()
-                    .getName();
+            var attributes = Files.readAttributes(folder, PosixFileAttributes.class);
+            return attributes.group().getName();
         } catch (IOException e) {
             return "of " + folder;
         }

@@ -10,8 +10,11 @@ import dev.quorate.core.cluster.EndpointView.Silent;
 import dev.quorate.core.cluster.Lineage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Says whether the bot can read from each endpoint, and whether together they are the configured cluster. Pure.
 ///
@@ -51,11 +54,7 @@ record EndpointCheck(ClusterName cluster, Optional<ClusterId> pinned, Lineage li
     }
 
     private List<CheckLine> checkSameCluster(List<Answered> answered) {
-        var byId = new TreeMap<String, List<String>>();
-        for (var view : answered) {
-            byId.computeIfAbsent(view.status().clusterId().hex(), _ -> new ArrayList<>())
-                    .add(view.endpoint().toString());
-        }
+        var byId = groupEndpoints(answered, view -> view.status().clusterId().hex());
         return switch (byId.size()) {
             case 0 -> List.of();
             case 1 -> List.of(checkClusterId(answered.getFirst().status().clusterId()));
@@ -84,11 +83,7 @@ record EndpointCheck(ClusterName cluster, Optional<ClusterId> pinned, Lineage li
     }
 
     private List<CheckLine> checkDistinctMembers(List<Answered> answered) {
-        var byMember = new TreeMap<String, List<String>>();
-        for (var view : answered) {
-            byMember.computeIfAbsent(view.status().memberId().hex(), _ -> new ArrayList<>())
-                    .add(view.endpoint().toString());
-        }
+        var byMember = groupEndpoints(answered, view -> view.status().memberId().hex());
         return byMember.entrySet().stream()
                 .filter(entry -> entry.getValue().size() > 1)
                 .map(entry -> CheckLine.warn(
@@ -96,5 +91,10 @@ record EndpointCheck(ClusterName cluster, Optional<ClusterId> pinned, Lineage li
                                 + entry.getKey(),
                         "name each member by one endpoint"))
                 .toList();
+    }
+
+    private static Map<String, List<String>> groupEndpoints(List<Answered> answered, Function<Answered, String> id) {
+        var endpoints = Collectors.mapping((Answered view) -> view.endpoint().toString(), Collectors.toList());
+        return answered.stream().collect(Collectors.groupingBy(id, TreeMap::new, endpoints));
     }
 }

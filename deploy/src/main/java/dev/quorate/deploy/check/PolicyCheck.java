@@ -4,7 +4,9 @@ import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.config.Configuration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -15,18 +17,16 @@ final class PolicyCheck {
     private PolicyCheck() {}
 
     static List<CheckLine> run(Configuration configuration) {
-        var groups = configuration
-                .policy()
-                .groupByRules(configuration.clusters().stream()
-                        .map(cluster -> cluster.inventory().name())
-                        .toList());
-        return groups.entrySet().stream()
-                .flatMap(group -> ApprovalPolicy.RISKS.stream()
-                        .map(risk -> checkRule(
-                                configuration,
-                                risk.word() + (groups.size() > 1 ? " in " + listClusters(group.getValue()) : ""),
-                                group.getKey().ruleFor(risk))))
-                .toList();
+        var names = configuration.inventories().stream().map(Inventory::name).toList();
+        var groups = configuration.policy().groupByRules(names);
+        var lines = new ArrayList<CheckLine>();
+        groups.forEach((policy, clusters) -> {
+            var where = groups.size() > 1 ? " in " + listClusters(clusters) : "";
+            for (var risk : ApprovalPolicy.RISKS) {
+                lines.add(checkRule(configuration, risk.word() + where, policy.ruleFor(risk)));
+            }
+        });
+        return lines;
     }
 
     private static String listClusters(List<ClusterName> clusters) {

@@ -63,14 +63,11 @@ record RepairReadinessCheck(ClusterState seen) {
     }
 
     private CheckLine describeRepair(Repair repair, List<Case> cases) {
-        var all = new Readiness(
-                cases.stream()
-                        .flatMap(one -> one.readiness().obstacles().stream())
-                        .toList(),
-                List.of(),
-                cases.stream()
-                        .flatMap(one -> one.readiness().untried().stream())
-                        .toList());
+        var results = cases.stream().map(Case::readiness).toList();
+        var obstacles =
+                results.stream().flatMap(one -> one.obstacles().stream()).toList();
+        var untried = results.stream().flatMap(one -> one.untried().stream()).toList();
+        var all = new Readiness(obstacles, List.of(), untried);
         if (!all.isReady()) {
             var failing =
                     cases.stream().filter(one -> !one.readiness().isReady()).toList();
@@ -82,24 +79,20 @@ record RepairReadinessCheck(ClusterState seen) {
                     prefix("`restore cluster` has no snapshot to restore; the hosts are ready for one"),
                     "say " + BotCommand.SAVE_SNAPSHOT + " in a room of " + seen.name());
         }
-        return all.untried().isEmpty()
-                ? CheckLine.ok(prefix(describeOutcome(repair, "work", cases)))
-                : CheckLine.warn(
-                        prefix(describeOutcome(repair, "probably work", cases) + ". "
-                                + all.untried().getFirst()),
-                        "try that by hand");
+        if (untried.isEmpty()) {
+            return CheckLine.ok(prefix(describeOutcome(repair, "work", cases)));
+        }
+        var what = describeOutcome(repair, "probably work", cases) + ". " + untried.getFirst();
+        return CheckLine.warn(prefix(what), "try that by hand");
     }
 
     private String describeOutcome(Repair repair, String work, List<Case> cases) {
         var hosts = cases.stream().flatMap(one -> one.host().stream()).sorted().collect(Collectors.joining(", "));
+        var snapshot = seen.snapshot().map(newest -> " from " + newest.fileName());
         return switch (repair) {
             case REPLACE -> "`replace member` would " + work + " for " + hosts;
             case RECOVER -> "`recover cluster` would " + work + " from " + hosts;
-            case RESTORE ->
-                "`restore cluster` would " + work
-                        + seen.snapshot()
-                                .map(newest -> " from " + newest.fileName())
-                                .orElse("");
+            case RESTORE -> "`restore cluster` would " + work + snapshot.orElse("");
         };
     }
 

@@ -22,16 +22,16 @@ record AuditRecordReader(Path config, CommandOutput streams) {
             String word,
             ToIntBiFunction<SqlAuditRecord, RunId> ofRun,
             ToIntBiFunction<SqlAuditRecord, IncidentId> ofIncident) {
-        return withAuditRecord(journal -> switch (RunMatch.find(journal, word)) {
+        return withAuditRecord(audit -> switch (RunMatch.find(audit, word)) {
             case RunMatch.None(var line) -> streams.fail(line);
-            case RunMatch.OneRun(var run) -> ofRun.applyAsInt(journal, run);
-            case RunMatch.OneIncident(var incident) -> ofIncident.applyAsInt(journal, incident);
+            case RunMatch.OneRun(var run) -> ofRun.applyAsInt(audit, run);
+            case RunMatch.OneIncident(var incident) -> ofIncident.applyAsInt(audit, incident);
         });
     }
 
     int withAuditRecord(ToIntFunction<SqlAuditRecord> reader) {
-        try (var journal = OpenStore.openReadOnly(ConfigurationFile.readStore(config))) {
-            return reader.applyAsInt(journal);
+        try (var audit = OpenStore.openReadOnly(ConfigurationFile.readStore(config))) {
+            return reader.applyAsInt(audit);
         } catch (StoreException e) {
             return streams.fail(String.valueOf(e.getMessage()));
         }

@@ -34,10 +34,7 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
     private static final Option<Integer> TIMEOUT =
             Option.of("--timeout", "SECONDS", Integer.class, "Stop waiting after this time. A run goes on.");
 
-    static final Usage USAGE = Usage.of(
-                    "chat",
-                    "Talks to the running bot over its Unix socket.",
-                    (given, _, commandOutput) -> new ChatCommand(given, commandOutput))
+    static final Usage USAGE = Usage.of("chat", "Talks to the running bot over its Unix socket.", ChatCommand::new)
             .withOptions(Option.CONFIG, SOCKET, ROOM, AS, COMMAND, Option.JSON, JOURNAL, NO_WAIT, TIMEOUT)
             .withExamples("chat", "chat -c 'replace member 10.0.1.2 because its disk died'");
 
@@ -53,22 +50,23 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
         if (!given.has(COMMAND) && (given.wantsJson() || given.has(NO_WAIT) || given.has(TIMEOUT))) {
             throw given.usageError("--json, --no-wait and --timeout need -c COMMAND.");
         }
-        if (given.get(TIMEOUT)
-                .filter(seconds -> seconds < 1 || seconds > LONGEST_TIMEOUT_SECONDS)
+        var timeout = given.get(TIMEOUT);
+        if (timeout.filter(seconds -> seconds < 1 || seconds > LONGEST_TIMEOUT_SECONDS)
                 .isPresent()) {
             throw given.usageError("--timeout must be 1 to " + LONGEST_TIMEOUT_SECONDS + " seconds.");
         }
+        var socket = given.get(SOCKET)
+                .orElseGet(
+                        () -> ConfigurationFile.readConsole(given.configFile()).socket());
         return new ClientOptions(
-                given.get(SOCKET)
-                        .orElseGet(() -> ConfigurationFile.readConsole(given.configFile())
-                                .socket()),
+                socket,
                 given.get(ROOM),
                 given.get(AS),
                 given.get(COMMAND),
                 given.wantsJson(),
                 given.isOn(JOURNAL),
                 given.isOn(NO_WAIT),
-                given.get(TIMEOUT).map(Duration::ofSeconds),
+                timeout.map(Duration::ofSeconds),
                 CommandOutput.isTerminal(),
                 CommandOutput.hasColor(),
                 Optional.of(stateFolder().resolve("history")),

@@ -13,8 +13,8 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.lint.EndpointObserver;
 import dev.quorate.deploy.lint.HostFileLinter;
+import dev.quorate.deploy.lint.LiveCluster;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.wiring.SystemResolver;
@@ -88,21 +88,21 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
                 .orElse(Usage.commandLineFor("health", config));
     }
 
-    List<CheckLine> runChecks(Configuration configuration, Optional<ClusterDiagnosisCheck> drills)
+    List<CheckLine> runChecks(Configuration configuration, Optional<ClusterDiagnosisCheck> diagnosis)
             throws InterruptedException {
         JavaLoggingBridge.redirect();
         try (var connections = new ClusterConnections(configuration, clock);
                 var waiting = streams.showProgress("checking clusters")) {
-            var lines = new ArrayList<>(new CheckRunner(
-                            configuration, connections.connectedClusters(), OBSERVATION_TIMEOUT, clock)
-                    .run(
-                            done -> waiting.setProgress(
-                                    done, connections.connectedClusters().size()),
-                            drills));
+            var clusters = connections.connectedClusters();
+            var runner = new CheckRunner(configuration, clusters, OBSERVATION_TIMEOUT, clock);
+            var lines = new ArrayList<>(runner.run(done -> waiting.setProgress(done, clusters.size()), diagnosis));
             if (!files.isEmpty()) {
-                var clusters =
-                        new EndpointObserver(clock, OBSERVATION_TIMEOUT).observeAll(connections.connectedClusters());
-                lines.addAll(new HostFileLinter(clusters).lint(files));
+                var live = new ArrayList<LiveCluster>();
+                for (var connected : clusters) {
+                    var seen = connected.testEndpoints(clock, OBSERVATION_TIMEOUT);
+                    live.add(new LiveCluster(connected.inventory(), seen.health()));
+                }
+                lines.addAll(new HostFileLinter(live).lint(files));
             }
             return lines;
         }

@@ -13,7 +13,6 @@ import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.lint.EndpointObserver;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
@@ -50,21 +49,17 @@ public record CheckUpgradeCommand(
     private int checkClusters(List<ConnectedCluster> connectedClusters) throws InterruptedException {
         var exit = ExitCode.GOOD;
         for (var connected : connectedClusters) {
-            // Warms up: class loading and handshakes slow the first look, and must not be mistaken for a silent
-            // member.
+            // Warms up: class loading and handshakes slow the first observation, and must not be mistaken for a
+            // silent member.
             try (var _ = streams.showProgress("looking")) {
-                new EndpointObserver(clock, CheckCommand.OBSERVATION_TIMEOUT).observe(connected);
+                connected.testEndpoints(clock, CheckCommand.OBSERVATION_TIMEOUT);
             }
             var cluster = connected.toPorts(new SystemResolver());
             var seen = new Observer(clock).observe(cluster, Purpose.DECISION);
             var answer = new UpgradeInspector(cluster.etcd()).checkUpgrade(seen, to, streams.err()::println);
             var now = clock.now();
-            streams.print(
-                    given.wantsJson(),
-                    toCheckLines(connected, answer).stream()
-                            .map(line -> line.toJson(now))
-                            .toList(),
-                    List.of(UpgradeCheckText.of(seen, to, answer)));
+            var json = toCheckLines(connected, answer).stream().map(line -> line.toJson(now));
+            streams.print(given.wantsJson(), json.toList(), List.of(UpgradeCheckText.of(seen, to, answer)));
             exit = answer instanceof UpgradeVerdict.Ready || answer instanceof UpgradeVerdict.AlreadyUpgraded
                     ? exit
                     : ExitCode.BAD;

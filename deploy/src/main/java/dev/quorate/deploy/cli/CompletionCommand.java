@@ -16,10 +16,7 @@ import picocli.CommandLine.Model.OptionSpec;
 record CompletionCommand(Arguments given, CommandOutput streams) implements Command {
     private static final Operand SHELL = Operand.required("SHELL", "bash, zsh or fish.");
 
-    static final Usage USAGE = Usage.of(
-                    "completion",
-                    "Prints a script for tab completion.",
-                    (given, _, commandOutput) -> new CompletionCommand(given, commandOutput))
+    static final Usage USAGE = Usage.of("completion", "Prints a script for tab completion.", CompletionCommand::new)
             .withOperands(SHELL)
             .withExamples("completion bash");
 
@@ -31,18 +28,18 @@ record CompletionCommand(Arguments given, CommandOutput streams) implements Comm
     private String buildScript() {
         return switch (given.requireOperand(SHELL)) {
             case "bash" -> AutoComplete.bash("quorate", CommandList.newParser());
-            case "zsh" ->
-                CommandList.allCommands().toList().reversed().stream()
-                        .map(CompletionCommand::zshCase)
-                        .collect(Collectors.joining(
-                                "",
-                                "#compdef quorate\ncase ${words[CURRENT-1]} in (" + String.join("|", fileOptions())
-                                        + ") _files; return ;; esac\ncase \"quorate ${words[2,CURRENT-1]} \" in\n",
-                                "esac || _files\n"));
+            case "zsh" -> zshScript();
             case "fish" ->
                 CommandList.allCommands().flatMap(CompletionCommand::fishLines).collect(Collectors.joining("\n"));
             default -> throw given.usageError("SHELL must be one of: bash, zsh, fish.");
         };
+    }
+
+    private static String zshScript() {
+        var start = "#compdef quorate\ncase ${words[CURRENT-1]} in (" + String.join("|", fileOptions())
+                + ") _files; return ;; esac\ncase \"quorate ${words[2,CURRENT-1]} \" in\n";
+        var cases = CommandList.allCommands().toList().reversed().stream().map(CompletionCommand::zshCase);
+        return cases.collect(Collectors.joining("", start, "esac || _files\n"));
     }
 
     private static List<String> fileOptions() {

@@ -16,8 +16,7 @@ record HelpCommand(CommandLine topic, CommandOutput streams) implements Command 
     static final Usage USAGE = Usage.of(
                     "help",
                     "Explains a command.",
-                    (given, _, commandOutput) ->
-                            new HelpCommand(findCommand(given.operandValues(COMMAND)), commandOutput))
+                    (given, output) -> new HelpCommand(findCommand(given.operandValues(COMMAND)), output))
             .withOperands(COMMAND)
             .withExamples("help record list");
 

@@ -86,13 +86,13 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     }
 
     private static Configuration withoutLogins(Configuration read, boolean tunneled) {
+        var clusters = read.clusters().stream()
+                .filter(_ -> !tunneled)
+                .map(one -> new ClusterSettings(one.inventory(), one.tls(), one.auth(), Optional.empty(), Map.of()))
+                .toList();
         return new Configuration(
                 read.store(),
-                read.clusters().stream()
-                        .filter(_ -> !tunneled)
-                        .map(one ->
-                                new ClusterSettings(one.inventory(), one.tls(), one.auth(), Optional.empty(), Map.of()))
-                        .toList(),
+                clusters,
                 read.people(),
                 read.policy(),
                 read.chats(),
@@ -104,31 +104,24 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
 
     private static List<String> describeNextSteps(SetupWizard.Result result, Path config, boolean hasUser) {
         var lines = new ArrayList<String>();
-        result.grant()
-                .ifPresent(command -> lines.addAll(List.of(
-                        "",
-                        "I have changed no host. Run the next command on this machine. It gives the bot root on the"
-                                + " hosts: "
-                                + (hasUser
-                                        ? "it adds the bot's key to these logins, and allows them"
-                                        : "it adds the user quorate-bot, and allows it")
-                                + " sudo without a password. The key works only from the address that each host sees"
-                                + " now."
-                                + (result.hasJumpHosts()
-                                        ? " A jump host gets the user quorate-jump, who can only forward to these"
-                                                + " hosts."
-                                        : ""),
-                        "  " + command)));
-        lines.addAll(List.of(
-                "",
-                "This starts the bot; `" + (result.forService() ? "quorate chat" : Usage.commandLineFor("chat", config))
-                        + "` talks to it:",
-                result.forService()
-                        ? "  sudo systemctl enable --now quorate && for login in " + String.join(" ", result.people())
-                                + "; do sudo usermod -aG quorate $login; done   # they must log in again"
-                        : "  " + Usage.commandLineFor("serve", config),
-                "",
-                "next: " + Usage.commandLineFor("health", config)));
+        result.grant().ifPresent(command -> lines.addAll(List.of("", describeGrant(result, hasUser), "  " + command)));
+        var chat = result.forService() ? "quorate chat" : Usage.commandLineFor("chat", config);
+        var start = result.forService()
+                ? "sudo systemctl enable --now quorate && for login in " + String.join(" ", result.people())
+                        + "; do sudo usermod -aG quorate $login; done   # they must log in again"
+                : Usage.commandLineFor("serve", config);
+        lines.addAll(List.of("", "This starts the bot; `" + chat + "` talks to it:", "  " + start));
+        lines.addAll(List.of("", "next: " + Usage.commandLineFor("health", config)));
         return lines;
+    }
+
+    private static String describeGrant(SetupWizard.Result result, boolean hasUser) {
+        var adds = hasUser
+                ? "it adds the bot's key to these logins, and allows them"
+                : "it adds the user quorate-bot, and allows it";
+        var jumpHosts = " A jump host gets the user quorate-jump, who can only forward to these hosts.";
+        return "I have changed no host. Run the next command on this machine. It gives the bot root on the hosts: "
+                + adds + " sudo without a password. The key works only from the address that each host sees now."
+                + (result.hasJumpHosts() ? jumpHosts : "");
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /// `quorate manual`: the help of all commands as a man page.
 record ManualCommand(CommandOutput streams) implements Command {
@@ -21,16 +22,13 @@ record ManualCommand(CommandOutput streams) implements Command {
 
     private static String renderManPage() {
         return ".TH QUORATE 1\n.SH NAME\nquorate \\- repair etcd from a chat, after a second person has approved\n"
-                + CommandList.allCommands()
-                        .map(command -> ".SH \"" + command.qualifiedName(" ").toUpperCase(Locale.ROOT) + "\"\n.nf\n"
-                                + command.commandLine()
-                                        .setUsageHelpWidth(72)
-                                        .getUsageMessage(CommandLine.Help.Ansi.OFF)
-                                        .replace("\\", "\\e")
-                                        .replace("-", "\\-")
-                                        .replaceAll("(?m)^", "\\\\&")
-                                + ".fi\n")
-                        .collect(Collectors.joining())
+                + CommandList.allCommands().map(ManualCommand::renderSection).collect(Collectors.joining())
                 + ".SH FILES\n" + Usage.CONFIG + ", /var/lib/quorate, /usr/share/doc/quorate\n";
+    }
+
+    private static String renderSection(CommandSpec command) {
+        var help = command.commandLine().setUsageHelpWidth(72).getUsageMessage(CommandLine.Help.Ansi.OFF);
+        var escaped = help.replace("\\", "\\e").replace("-", "\\-").replaceAll("(?m)^", "\\\\&");
+        return ".SH \"" + command.qualifiedName(" ").toUpperCase(Locale.ROOT) + "\"\n.nf\n" + escaped + ".fi\n";
     }
 }

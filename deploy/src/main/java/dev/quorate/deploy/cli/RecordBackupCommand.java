@@ -31,9 +31,9 @@ record RecordBackupCommand(Arguments given, Clock clock, CommandOutput streams) 
     public int run() {
         var backup = new StoreBackup(Arguments.parsePath(given.get(FILE).orElseThrow()));
         var store = ConfigurationFile.readStore(given.configFile());
-        return new AuditRecordReader(given.configFile(), streams).withAuditRecord(journal -> {
+        return new AuditRecordReader(given.configFile(), streams).withAuditRecord(audit -> {
             var key = OpenStore.readSigningKey(store);
-            var end = writeBackup(backup, journal, key);
+            var end = writeBackup(backup, audit, key);
             return streams.print(List.of(
                     "Wrote " + backup.file()
                             + key.map(_ -> " and its key " + backup.keyFile()).orElse("") + ".",
@@ -42,9 +42,9 @@ record RecordBackupCommand(Arguments given, Clock clock, CommandOutput streams) 
         });
     }
 
-    private AuditCheckpoint writeBackup(StoreBackup backup, SqlAuditRecord journal, Optional<String> key) {
+    private AuditCheckpoint writeBackup(StoreBackup backup, SqlAuditRecord audit, Optional<String> key) {
         try (var _ = streams.showProgress("copying the record")) {
-            return backup.write(journal, key, clock.now());
+            return backup.write(audit, key, clock.now());
         }
     }
 }

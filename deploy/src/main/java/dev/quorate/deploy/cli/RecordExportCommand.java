@@ -28,9 +28,7 @@ record RecordExportCommand(Arguments given, CommandOutput streams) implements Co
                     + " plain text, including any passwords.");
 
     static final Usage USAGE = Usage.of(
-                    "export",
-                    "Prints a run or a whole incident as a document.",
-                    (given, _, commandOutput) -> new RecordExportCommand(given, commandOutput))
+                    "export", "Prints a run or a whole incident as a document.", RecordExportCommand::new)
             .withOptions(Option.CONFIG, FORMAT)
             .withOperands(AuditRecordReader.RUN)
             .withExamples("record export 7f3a91c2 --format html > incident.html");
@@ -38,31 +36,30 @@ record RecordExportCommand(Arguments given, CommandOutput streams) implements Co
     @Override
     public int run() {
         var format = given.get(FORMAT).orElse(Format.MD);
-        return new AuditRecordReader(given.configFile(), streams)
-                .withRun(
-                        given.requireOperand(AuditRecordReader.RUN),
-                        (journal, run) -> streams.print(export(journal, run, format)),
-                        (journal, incident) -> streams.print(export(journal, incident, format)));
+        var reader = new AuditRecordReader(given.configFile(), streams);
+        return reader.withRun(
+                given.requireOperand(AuditRecordReader.RUN),
+                (audit, run) -> streams.print(export(audit, run, format)),
+                (audit, incident) -> streams.print(export(audit, incident, format)));
     }
 
-    private static List<String> export(SqlAuditRecord journal, RunId run, Format format) {
+    private static List<String> export(SqlAuditRecord audit, RunId run, Format format) {
         return switch (format) {
-            case MD -> readRunExport(journal, run).toMarkdown();
-            case HTML -> readRunExport(journal, run).toHtml();
-            case JSON -> List.of(RunExport.toJson(journal, run).toPrettyString());
+            case MD -> readRunExport(audit, run).toMarkdown();
+            case HTML -> readRunExport(audit, run).toHtml();
+            case JSON -> List.of(RunExport.toJson(audit, run).toPrettyString());
         };
     }
 
-    private static RunExport readRunExport(SqlAuditRecord journal, RunId run) {
-        return new RunExport(journal.entries(run), journal.listSealedEvents(run))
-                .withIncidents(journal.incidents(), journal);
+    private static RunExport readRunExport(SqlAuditRecord audit, RunId run) {
+        return new RunExport(audit.entries(run), audit.listSealedEvents(run)).withIncidents(audit.incidents(), audit);
     }
 
-    private static List<String> export(SqlAuditRecord journal, IncidentId incident, Format format) {
+    private static List<String> export(SqlAuditRecord audit, IncidentId incident, Format format) {
         return switch (format) {
-            case MD -> IncidentExport.toMarkdown(journal, incident);
-            case HTML -> IncidentExport.toHtml(journal, incident);
-            case JSON -> IncidentExport.toJson(journal, incident);
+            case MD -> IncidentExport.toMarkdown(audit, incident);
+            case HTML -> IncidentExport.toHtml(audit, incident);
+            case JSON -> IncidentExport.toJson(audit, incident);
         };
     }
 }

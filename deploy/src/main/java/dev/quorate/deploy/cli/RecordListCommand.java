@@ -28,15 +28,12 @@ public record RecordListCommand(Arguments given, Clock clock, CommandOutput stre
     @Override
     public int run() {
         var filter = parseFilter();
-        return new AuditRecordReader(given.configFile(), streams).withAuditRecord(journal -> {
-            var runs = RunList.of(journal, filter);
-            var incidents = new IncidentList(journal.incidents(), filter);
-            return streams.print(
-                    given.wantsJson(),
-                    Stream.concat(runs.toJson().stream(), incidents.toJson().stream())
-                            .toList(),
-                    Stream.concat(runs.toLines().stream(), incidents.toLines().stream())
-                            .toList());
+        return new AuditRecordReader(given.configFile(), streams).withAuditRecord(audit -> {
+            var runs = RunList.of(audit, filter);
+            var incidents = new IncidentList(audit.incidents(), filter);
+            var json = Stream.concat(runs.toJson().stream(), incidents.toJson().stream());
+            var lines = Stream.concat(runs.toLines().stream(), incidents.toLines().stream());
+            return streams.print(given.wantsJson(), json.toList(), lines.toList());
         });
     }
 

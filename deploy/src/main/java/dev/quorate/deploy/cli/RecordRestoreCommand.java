@@ -18,11 +18,10 @@ import java.util.List;
 record RecordRestoreCommand(Arguments given, CommandOutput streams) implements Command {
     private static final Operand FILE = Operand.required("FILE", "A file that `quorate record backup` wrote.");
 
-    static final Usage USAGE = Usage.of(
-                    "restore", """
-                    Puts a backup in the place of the bot's store. Does not touch etcd.
-                    Stop the bot first. A SQLite store is moved aside. A PostgreSQL database must be empty.\
-                    """, (given, _, commandOutput) -> new RecordRestoreCommand(given, commandOutput))
+    static final Usage USAGE = Usage.of("restore", """
+        Puts a backup in the place of the bot's store. Does not touch etcd.
+        Stop the bot first. A SQLite store is moved aside. A PostgreSQL database must be empty.\
+        """, RecordRestoreCommand::new)
             .withOptions(Option.CONFIG)
             .withOperands(FILE)
             .withExamples("record restore /var/backups/quorate-2026-11-22.db");

@@ -28,11 +28,10 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
     private static final Operand FILE =
             Operand.optional("FILE", "A backup, or an export in JSON. Default: the configured store.");
 
-    static final Usage USAGE = Usage.of(
-                    "verify", """
-                    Checks the record against its hashes.
-                    If an event does not match, it names the first such event and exits 1.\
-                    """, (given, _, commandOutput) -> new RecordVerifyCommand(given, commandOutput))
+    static final Usage USAGE = Usage.of("verify", """
+        Checks the record against its hashes.
+        If an event does not match, it names the first such event and exits 1.\
+        """, RecordVerifyCommand::new)
             .withOptions(Option.CONFIG, CHECKPOINT)
             .withOperands(FILE)
             .withExamples("record verify");
@@ -40,20 +39,20 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
     @Override
     public int run() {
         var witness = given.get(CHECKPOINT).map(this::parseCheckpoint);
-        return given.get(FILE)
-                .map(Arguments::parsePath)
-                .map(file -> new StoreBackup(file).exists()
-                        ? verifyBackup(file, witness)
-                        : printResult(
-                                file.toString(), ExportVerifier.verify(file, witness), oldCheckpointCaveat(witness)))
-                .orElseGet(() -> new AuditRecordReader(given.configFile(), streams)
-                        .withAuditRecord(journal ->
-                                printResult("the record", verifyRecord(journal, witness), rollbackWarning(journal))));
+        if (given.get(FILE).isEmpty()) {
+            return new AuditRecordReader(given.configFile(), streams)
+                    .withAuditRecord(
+                            audit -> printResult("the record", verifyRecord(audit, witness), rollbackWarning(audit)));
+        }
+        var file = Arguments.parsePath(given.requireOperand(FILE));
+        return new StoreBackup(file).exists()
+                ? verifyBackup(file, witness)
+                : printResult(file.toString(), ExportVerifier.verify(file, witness), oldCheckpointCaveat(witness));
     }
 
     private int verifyBackup(Path file, Optional<AuditCheckpoint> witness) {
-        try (var journal = SqliteAuditRecord.openForReading(file)) {
-            return printResult(file.toString(), verifyRecord(journal, witness), backupCaveats(file, journal));
+        try (var audit = SqliteAuditRecord.openForReading(file)) {
+            return printResult(file.toString(), verifyRecord(audit, witness), backupCaveats(file, audit));
         } catch (StoreException e) {
             return streams.fail(String.valueOf(e.getMessage()));
         }
@@ -69,11 +68,9 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
     }
 
     /// Returns a warning if the store is an older copy, which matches its hashes too.
-    private String rollbackWarning(SqlAuditRecord journal) {
-        return StoreRollback.findEvidence(
-                        journal,
-                        StoreRollback.bookmarkFor(ConfigurationFile.readStore(given.configFile())),
-                        Optional.empty())
+    private String rollbackWarning(SqlAuditRecord audit) {
+        var bookmark = StoreRollback.bookmarkFor(ConfigurationFile.readStore(given.configFile()));
+        return StoreRollback.findEvidence(audit, bookmark, Optional.empty())
                 .map(evidence -> ". But the record has gone back in time. " + evidence)
                 .orElse("");
     }
@@ -93,9 +90,9 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
                 .orElse("");
     }
 
-    private RecordVerification verifyRecord(SqlAuditRecord journal, Optional<AuditCheckpoint> witness) {
+    private RecordVerification verifyRecord(SqlAuditRecord audit, Optional<AuditCheckpoint> witness) {
         try (var _ = streams.showProgress("verifying the record")) {
-            return journal.verify(witness);
+            return audit.verify(witness);
         }
     }
 

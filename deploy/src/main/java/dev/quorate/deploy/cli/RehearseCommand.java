@@ -60,10 +60,8 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     @Override
     public int run() throws InterruptedException {
         return withRunningBot(new MemoryAuditRecord().toStore(), _ -> {
-            LOG.info(
-                    "quorate {} ready, 1 rehearsal cluster, console at {}",
-                    BuildInfo.current().version(),
-                    socket);
+            var version = BuildInfo.current().version();
+            LOG.info("quorate {} ready, 1 rehearsal cluster, console at {}", version, socket);
             new CountDownLatch(1).await();
             return ExitCode.GOOD;
         });
@@ -76,8 +74,8 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
             var config = Files.writeString(folder.resolve("quorate.yaml"), "store: sqlite:record.db\n");
             var rehearsal = new RehearseCommand(folder.resolve("chat.sock"), clock, commandOutput);
             try (var _ = new LogSilencer(Watch.class.getPackage());
-                    var journal = SqliteAuditRecord.open(folder.resolve("record.db"))) {
-                return rehearsal.withRunningBot(journal.store(), bot -> rehearsal.playRepair(bot, journal, config));
+                    var audit = SqliteAuditRecord.open(folder.resolve("record.db"))) {
+                return rehearsal.withRunningBot(audit.store(), bot -> rehearsal.playRepair(bot, audit, config));
             }
         } catch (IOException | AuditRecord.StoreException e) {
             return commandOutput.fail("the record of the rehearsal cannot be written: " + e.getMessage());
@@ -88,9 +86,8 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
         if (sendAs("alice", "replace member 10.0.1.2 because its disk was wiped", "--no-wait") != ExitCode.GOOD) {
             return ExitCode.BAD;
         }
-        var plan = RunProgress.of(auditRecord.entries(auditRecord.runs().getFirst()))
-                .digest()
-                .brief();
+        var run = RunProgress.of(auditRecord.entries(auditRecord.runs().getFirst()));
+        var plan = run.digest().brief();
         var code = sendAs("bob", "approve " + plan);
         streams.print(List.of(""));
         if (code == ExitCode.GOOD && !printIncident(Notice.Incident.Stage.OVER)) {
@@ -118,13 +115,10 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     /// Only on a terminal, so that no script waits.
     private void awaitEnter() throws InterruptedException {
         streams.print(List.of("Press Enter to end. I end by myself in " + STAY.toMinutes() + " minutes."));
-        Thread.ofPlatform()
-                .daemon()
-                .name("enter")
-                .start(() -> {
-                    var _ = IO.readln();
-                })
-                .join(STAY);
+        var reader = Thread.ofPlatform().daemon().name("enter").start(() -> {
+            var _ = IO.readln();
+        });
+        reader.join(STAY);
     }
 
     private int sendAs(String person, String command, String... options) {
@@ -147,18 +141,14 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
         }
     }
 
-    private boolean printIncident(Notice.Incident.Stage bot) throws InterruptedException {
+    private boolean printIncident(Notice.Incident.Stage stage) throws InterruptedException {
         return new IncidentReader(chatCommand("carol").clientOptions(), streams.out())
-                .awaitAndPrint(bot, RehearsalBot.LONGEST_WAIT);
+                .awaitAndPrint(stage, RehearsalBot.LONGEST_WAIT);
     }
 
     private void printLink(RehearsalBot bot) {
-        bot.signInLink()
-                .ifPresent(link -> streams.print(List.of(
-                        "",
-                        "The web page. This link signs you in once, within " + SignInLinks.VALID.toMinutes()
-                                + " minutes:",
-                        "  " + link)));
+        var intro = "The web page. This link signs you in once, within " + SignInLinks.VALID.toMinutes() + " minutes:";
+        bot.signInLink().ifPresent(link -> streams.print(List.of("", intro, "  " + link)));
     }
 
     private ChatCommand chatCommand(String person, String... options) {

@@ -12,7 +12,6 @@ import dev.quorate.deploy.cli.io.Operand;
 import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.lint.EndpointObserver;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
@@ -47,11 +46,8 @@ record RenderCommand(Arguments given, Clock clock, CommandOutput streams) implem
         var configuration = ConfigurationFile.read(given.configFile());
         JavaLoggingBridge.redirect();
         try (var connections = new ClusterConnections(configuration, clock)) {
-            return render(
-                    connections
-                            .selectByName(given.get(CLUSTER), given.configFile())
-                            .getFirst(),
-                    host);
+            var selected = connections.selectByName(given.get(CLUSTER), given.configFile());
+            return render(selected.getFirst(), host);
         }
     }
 
@@ -68,7 +64,7 @@ record RenderCommand(Arguments given, Clock clock, CommandOutput streams) implem
     private int render(ConnectedCluster connected, NewHost host) throws InterruptedException {
         ClusterState seen;
         try (var _ = streams.showProgress("looking")) {
-            seen = new EndpointObserver(clock, CheckCommand.OBSERVATION_TIMEOUT).observe(connected);
+            seen = connected.testEndpoints(clock, CheckCommand.OBSERVATION_TIMEOUT);
         }
         return switch (HostFileRenderer.render(seen, connected.inventory().id(), host)) {
             case HostFileRenderer.Rendered(var rendering) -> {

@@ -34,11 +34,10 @@ public record RenderedFiles(NewHost host, RenderedHostFiles rendering, Optional<
     public List<ObjectNode> toJson(Instant at) {
         var objects = new ArrayList<ObjectNode>();
         remarks().forEach(remark -> objects.add(newJsonObject(at, "remark").put("text", remark)));
-        listFiles()
-                .forEach(outputFile -> objects.add(newJsonObject(at, "file")
-                        .put("form", outputFile.form())
-                        .put("name", outputFile.file())
-                        .put("text", outputFile.text())));
+        for (var file : listFiles()) {
+            var json = newJsonObject(at, "file").put("form", file.form());
+            objects.add(json.put("name", file.file()).put("text", file.text()));
+        }
         return objects;
     }
 
@@ -66,18 +65,12 @@ public record RenderedFiles(NewHost host, RenderedHostFiles rendering, Optional<
                 "1. Container Linux Config, for the config transpiler and never for a host",
                 host.name() + ".yaml",
                 rendering.config()));
-        rendering
-                .dropIns()
-                .forEach(dropIn -> forms.add(new OutputFile(
-                        "drop-in",
-                        "2. what it compiles to: " + FOLDER + dropIn.name(),
-                        dropIn.name(),
-                        dropIn.contents())));
-        forms.add(new OutputFile(
-                "ignition",
-                "3. Ignition 2.0.0, for the first boot of " + host.name(),
-                host.name() + ".json",
-                rendering.ignition()));
+        for (var dropIn : rendering.dropIns()) {
+            var title = "2. what it compiles to: " + FOLDER + dropIn.name();
+            forms.add(new OutputFile("drop-in", title, dropIn.name(), dropIn.contents()));
+        }
+        var title = "3. Ignition 2.0.0, for the first boot of " + host.name();
+        forms.add(new OutputFile("ignition", title, host.name() + ".json", rendering.ignition()));
         return forms;
     }
 }

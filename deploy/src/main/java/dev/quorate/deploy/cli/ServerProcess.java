@@ -21,6 +21,7 @@ import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.yaml.ConfigException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -29,7 +30,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -188,20 +188,12 @@ final class ServerProcess {
 
     private String readyMessage() {
 
-        return "quorate " + BuildInfo.current().version() + " ready, "
-                + Amounts.count(configuration.clusters().size(), "cluster")
-                + configuration
-                        .chats()
-                        .console()
-                        .map(console -> ", console at " + console.socket())
-                        .orElse("")
-                + configuration
-                        .http()
-                        .map(http -> ", HTTP at " + http.formatAddress())
-                        .orElse("")
-                + configuration.chats().services().stream()
-                        .map(service -> ", " + service.describe())
-                        .collect(Collectors.joining());
+        var parts =
+                new ArrayList<>(List.of(Amounts.count(configuration.clusters().size(), "cluster")));
+        configuration.chats().console().ifPresent(console -> parts.add("console at " + console.socket()));
+        configuration.http().ifPresent(http -> parts.add("HTTP at " + http.formatAddress()));
+        configuration.chats().services().forEach(service -> parts.add(service.describe()));
+        return "quorate " + BuildInfo.current().version() + " ready, " + String.join(", ", parts);
     }
 
     /// Runs on a signal or when the bot exits on its own. Sets the exit code, because Java would report a requested

@@ -24,7 +24,6 @@ import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.lint.EndpointObserver;
 import dev.quorate.deploy.setup.ClusterDiscovery;
 import dev.quorate.deploy.setup.SetupException;
 import dev.quorate.deploy.setup.SetupWizard;
@@ -52,11 +51,9 @@ record StandaloneQuestion(
     /// `changeKey` leaves out values that change in normal operation.
     private record ClusterAnswer(ClusterPorts cluster, ClusterState seen, Report report) {
         String changeKey() {
-            return report.findings().stream()
-                            .map(finding ->
-                                    finding.code().id() + finding.subject().word())
-                            .toList()
-                    + seen.fingerprint().hex();
+            var causes = report.findings().stream()
+                    .map(finding -> finding.code().id() + finding.subject().word());
+            return causes.toList() + seen.fingerprint().hex();
         }
 
         boolean isHealthy() {
@@ -68,12 +65,10 @@ record StandaloneQuestion(
         JavaLoggingBridge.redirect();
         var endpoint = call.cluster().filter(word -> word.matches("localhost|.*[.:].*"));
         var unconfigured = call.config().isEmpty() && SetupWizard.isFree(Usage.CONFIG);
-        if (call.hints().namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
-            var connectionOptions = call.hints()
-                    .endpoints()
-                    .or(() -> endpoint)
-                    .map(call.hints()::withEndpoint)
-                    .orElse(call.hints());
+        var hints = call.hints();
+        if (hints.namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
+            var named = hints.endpoints().or(() -> endpoint);
+            var connectionOptions = named.map(hints::withEndpoint).orElse(hints);
             return run(new ClusterDiscovery(connectionOptions, System.getenv(), streams.dialog(), clock).find());
         }
         var config = call.config().orElse(Usage.CONFIG);
@@ -103,10 +98,10 @@ record StandaloneQuestion(
     private int run(Configuration configuration) throws InterruptedException {
         try (var connections = new ClusterConnections(configuration, clock)) {
             var wanted = connections.selectByName(call.cluster(), call.config().orElse(Usage.CONFIG));
-            // Warms up: a process's first look waits for class loading, which must not be mistaken for a silent
-            // member.
+            // Warms up: a process's first observation waits for class loading, which must not be mistaken for a
+            // silent member.
             try (var _ = streams.showProgress("looking")) {
-                new EndpointObserver(clock, WATCH_INTERVAL).observe(wanted.getFirst());
+                wanted.getFirst().testEndpoints(clock, WATCH_INTERVAL);
             }
             return answerForClusters(wanted);
         }
@@ -139,13 +134,8 @@ record StandaloneQuestion(
             return BatchRunner.map(clusters, cluster -> {
                 var seen = observer.observe(
                         cluster, new Purpose.Answer(List.of(), UnaryOperator.identity()), question.details());
-                return new ClusterAnswer(
-                        cluster,
-                        seen,
-                        question.answer(
-                                new TargetResolver(cluster.names(), seen).resolveForQuestion(member),
-                                seen,
-                                plannerFor(cluster)));
+                var target = new TargetResolver(cluster.names(), seen).resolveForQuestion(member);
+                return new ClusterAnswer(cluster, seen, question.answer(target, seen, plannerFor(cluster)));
             });
         }
     }
@@ -160,16 +150,11 @@ record StandaloneQuestion(
             if (!answer.report().moreFollows()) {
                 return answer;
             }
-            var seen = observer.observe(answer.cluster(), new Purpose.SecondSample(answer.seen()));
-            return new ClusterAnswer(
-                    answer.cluster(),
-                    seen,
-                    question.followUp(
-                                    new TargetResolver(answer.cluster().names(), seen).resolveForQuestion(member),
-                                    answer.seen(),
-                                    seen,
-                                    plannerFor(answer.cluster()))
-                            .orElseThrow());
+            var cluster = answer.cluster();
+            var seen = observer.observe(cluster, new Purpose.SecondSample(answer.seen()));
+            var target = new TargetResolver(cluster.names(), seen).resolveForQuestion(member);
+            var report = question.followUp(target, answer.seen(), seen, plannerFor(cluster));
+            return new ClusterAnswer(cluster, seen, report.orElseThrow());
         });
         later.stream().filter(answer -> !all.contains(answer)).forEach(this::print);
         return later;
@@ -182,26 +167,21 @@ record StandaloneQuestion(
 
     private void print(ClusterAnswer answer) {
         var now = clock.now();
-        streams.print(
-                call.json(),
-                List.of(FindingsJson.add(
-                        JsonNodeFactory.instance
-                                .objectNode()
-                                .put("at", now.toString())
-                                .put("kind", "health")
-                                .put("cluster", answer.seen().name().value())
-                                .put("healthy", answer.isHealthy())
-                                .put("text", answer.report().text()),
-                        answer.report())),
-                ((call.watch() ? now.truncatedTo(ChronoUnit.SECONDS) + " " : "")
-                                + answer.report().text()
-                                + answer.report()
-                                        .file()
-                                        .filter(_ -> !call.watch())
-                                        .map(_ -> "\nFor all that I saw, add --json and read the field `file`.")
-                                        .orElse(""))
-                        .lines()
-                        .map(TextEscaper::escapeLine)
-                        .toList());
+        var report = answer.report();
+        var json = JsonNodeFactory.instance
+                .objectNode()
+                .put("at", now.toString())
+                .put("kind", "health")
+                .put("cluster", answer.seen().name().value())
+                .put("healthy", answer.isHealthy())
+                .put("text", report.text());
+        var text = report.text();
+        if (call.watch()) {
+            text = now.truncatedTo(ChronoUnit.SECONDS) + " " + text;
+        } else if (report.file().isPresent()) {
+            text += "\nFor all that I saw, add --json and read the field `file`.";
+        }
+        var lines = text.lines().map(TextEscaper::escapeLine).toList();
+        streams.print(call.json(), List.of(FindingsJson.add(json, report)), lines);
     }
 }

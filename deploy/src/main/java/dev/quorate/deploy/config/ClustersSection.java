@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Reads `clusters`. An endpoint may belong to only one cluster. Only a look can tell that two names mean one
-/// etcd; `quorate check` takes it.
+/// Reads `clusters`. An endpoint may belong to only one cluster. Only an observation can tell that two names
+/// mean one etcd; `quorate check` makes it.
 final class ClustersSection {
     private static final List<String> KEYS = List.of(
             "endpoints",
@@ -153,11 +153,11 @@ final class ClustersSection {
 
     private static Optional<Distribution> readManager(YamlField field) {
         var word = field.asText("talos");
-        return word.equalsIgnoreCase("nobody")
-                ? Optional.empty()
-                : Optional.of(Distribution.named(word)
-                        .orElseThrow(() ->
-                                field.error("not a distribution; write k3s, rke2, k0s, talos, openshift or nobody")));
+        var distribution = Distribution.named(word);
+        if (distribution.isEmpty() && !word.equalsIgnoreCase("nobody")) {
+            throw field.error("not a distribution; write k3s, rke2, k0s, talos, openshift or nobody");
+        }
+        return distribution;
     }
 
     /// Without an SSH login, only the CA reveals the distribution. An unreadable CA file is reported when it is used.

@@ -2,6 +2,7 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.layout.WebPageAddress;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.watch.WatchSettings;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,10 @@ public record Configuration(
         PagingSettings paging) {
     public Configuration {
         clusters = List.copyOf(clusters);
+    }
+
+    public List<Inventory> inventories() {
+        return clusters.stream().map(ClusterSettings::inventory).toList();
     }
 
     /// Empty if there is no web page.

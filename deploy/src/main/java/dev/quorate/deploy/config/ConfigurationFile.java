@@ -96,12 +96,9 @@ public final class ConfigurationFile {
         var clusters = configErrors.tryRead(() -> ClustersSection.read(merged.get(), chats));
         var witnesses = configErrors.tryRead(() -> WitnessSection.read(top.find("witness"), chats));
         var http = configErrors.tryRead(() -> top.find("http").map(at -> HttpSection.read(at, chats, people)));
-        var watch = configErrors.tryRead(() -> WatchSection.read(
-                merged.get(),
-                clusters.get(),
-                policy.get(),
-                people.get(),
-                top.find("http").isPresent()));
+        var listens = top.find("http").isPresent();
+        var watch = configErrors.tryRead(
+                () -> WatchSection.read(merged.get(), clusters.get(), policy.get(), people.get(), listens));
         var paging = configErrors.tryRead(() -> PagingSection.read(top));
         configErrors.throwIfAny();
         var allowAs =
@@ -143,21 +140,15 @@ public final class ConfigurationFile {
             throw new ConfigException(file + ": is larger than 256 KiB; name the configuration of Quorate");
         }
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+            var decoder = StandardCharsets.UTF_8.newDecoder();
+            return decoder.decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {
             throw new ConfigException(file + ": is not UTF-8 text; save it as UTF-8");
         }
     }
 
     private static int lineNumberOf(String mistake) {
-        return Pattern.compile(":(\\d{1,7}):")
-                .matcher(mistake)
-                .results()
-                .mapToInt(found -> Integer.parseInt(found.group(1)))
-                .findFirst()
-                .orElse(0);
+        var number = Pattern.compile(":(\\d{1,7}):").matcher(mistake);
+        return number.find() ? Integer.parseInt(number.group(1)) : 0;
     }
 }

@@ -70,14 +70,11 @@ public final class ConfiguredPeople implements People {
     /// Resolves a login or a person's name to a login. A word that is both means the login, so the person with that
     /// name must be given by their own login.
     public String resolveLogin(String word) {
-        return byAccount.containsKey(new Account(LOGINS, word))
-                ? word
-                : byAccount.entrySet().stream()
-                        .filter(entry -> entry.getKey().chat().equals(LOGINS))
-                        .filter(entry -> entry.getValue().name().equals(word))
-                        .map(entry -> entry.getKey().id())
-                        .min(Comparator.naturalOrder())
-                        .orElse(word);
+        if (byAccount.containsKey(new Account(LOGINS, word))) {
+            return word;
+        }
+        var logins = accounts(word).stream().filter(account -> account.chat().equals(LOGINS));
+        return logins.map(Account::id).min(Comparator.naturalOrder()).orElse(word);
     }
 
     /// How many people are in at least one of these groups.

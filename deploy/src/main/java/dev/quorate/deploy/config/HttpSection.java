@@ -1,7 +1,6 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.yaml.YamlField;
-import dev.quorate.http.page.ProxyLogin;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -22,11 +21,8 @@ final class HttpSection {
 
     static HttpSettings read(YamlField field, Supplier<ChatSettings> chats, Supplier<ConfiguredPeople> people) {
         var section = field.asSection(KEYS);
-        var url = section.read("url", at -> Optional.of(readUrl(at)), Optional.<URI>empty());
-        var proxy = section.read(
-                "proxy",
-                at -> Optional.of(ProxySection.read(at, new RoomsReader(chats), people)),
-                Optional.<ProxyLogin>empty());
+        var url = section.readOptional("url", HttpSection::readUrl);
+        var proxy = section.readOptional("proxy", at -> ProxySection.read(at, new RoomsReader(chats), people));
         if (section.find("proxy").isPresent() && section.find("url").isEmpty()) {
             throw section.missingKeyError("a proxy needs the key url; write url: https://quorate.example.com");
         }

@@ -28,8 +28,8 @@ final class PagingSection {
 
     static PagingSettings read(YamlSection top) {
         return new PagingSettings(
-                top.read("alertmanager", field -> Optional.of(readAlertmanagers(field)), Optional.empty()),
-                top.read("heartbeat", field -> Optional.of(readHeartbeat(field)), Optional.empty()));
+                top.readOptional("alertmanager", PagingSection::readAlertmanagers),
+                top.readOptional("heartbeat", PagingSection::readHeartbeat));
     }
 
     private static PagingSettings.Alertmanagers readAlertmanagers(YamlField field) {
@@ -50,15 +50,13 @@ final class PagingSection {
         if (urls.size() > MOST_URLS) {
             throw listed.error("there are more than " + MOST_URLS + " URLs; name each Alertmanager once");
         }
-        return new PagingSettings.Alertmanagers(
-                urls.stream()
-                        .map(url -> readBaseUrl(url, secret.isPresent()))
-                        .distinct()
-                        .toList(),
-                username,
-                secret,
-                CaFileSetting.read(section),
-                section.read("labels", PagingSection::readLabels, Map.of()));
+        var bases = urls.stream()
+                .map(url -> readBaseUrl(url, secret.isPresent()))
+                .distinct()
+                .toList();
+        var caFile = CaFileSetting.read(section);
+        var labels = section.read("labels", PagingSection::readLabels, Map.<String, String>of());
+        return new PagingSettings.Alertmanagers(bases, username, secret, caFile, labels);
     }
 
     /// Alertmanager mostly speaks plain HTTP inside a network. That is refused only where it would expose a login.
@@ -95,11 +93,12 @@ final class PagingSection {
         return new PagingSettings.Heartbeat(
                 file.isPresent() ? Optional.empty() : Optional.of(readHeartbeatUrl(section.require("url", HEARTBEAT))),
                 file.map(PagingSection::readUrlFile),
-                section.read(
-                        "every",
-                        every -> every.asDuration(Duration.ofSeconds(10), Duration.ofHours(1), "10s to 1h, such as 1m"),
-                        EVERY),
+                section.read("every", PagingSection::readInterval, EVERY),
                 CaFileSetting.read(section));
+    }
+
+    private static Duration readInterval(YamlField field) {
+        return field.asDuration(Duration.ofSeconds(10), Duration.ofHours(1), "10s to 1h, such as 1m");
     }
 
     private static URI readHeartbeatUrl(YamlField field) {

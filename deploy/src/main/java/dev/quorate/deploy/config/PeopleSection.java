@@ -96,12 +96,11 @@ final class PeopleSection {
         var groups = new HashSet<String>();
         section.find("groups").ifPresent(field -> {
             groups.addAll(field.asTexts("[etcd-oncall]"));
-            groups.stream()
-                    .filter(group -> !GROUP.matcher(group).matches())
-                    .findFirst()
-                    .ifPresent(group -> {
-                        throw field.error(group + " is not a valid group name; write one such as etcd-oncall");
-                    });
+            for (var group : groups) {
+                if (!GROUP.matcher(group).matches()) {
+                    throw field.error(group + " is not a valid group name; write one such as etcd-oncall");
+                }
+            }
         });
         return groups;
     }

@@ -21,41 +21,31 @@ import java.util.function.Supplier;
 /// Reads `policy`: for each risk, the overrides of the default rule, and then each cluster's overrides of that. In
 /// a rule that applies, no group may be empty and there must be enough approvers. So a rule that nobody can satisfy
 /// is found here and not during an incident.
-final class PolicySection {
+record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
     private static final List<String> KEYS = List.of("approvals", "from", "expires", "reason", "type-cluster-name");
     private static final int MOST_APPROVALS = 9;
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofHours(24);
-
-    private final YamlField root;
-    private final Supplier<ConfiguredPeople> people;
-
-    PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
-        this.root = root;
-        this.people = people;
-    }
 
     /// `clusters` already has the defaults in each cluster.
     ApprovalPolicy read(Optional<YamlField> policy, Supplier<YamlField> clusters) {
         var written = readOverrides(policy);
         var common = applyOverrides(ApprovalPolicy.defaults(), written);
         var own = new HashMap<ClusterName, ApprovalPolicy>();
-        ConfigErrors.readEach(
-                clusters.get().asSection("one key for each cluster").values().entrySet(), cluster -> {
-                    if (ClustersSection.isValidName(cluster.getKey())) {
-                        var overrides = readOverrides(cluster.getValue().find("policy"));
-                        var rules = applyOverrides(common, overrides);
-                        ConfigErrors.readEach(
-                                ApprovalPolicy.RISKS,
-                                risk -> refuseEmptyGroups(
-                                        risk,
-                                        rules.ruleFor(risk),
-                                        overrides.getOrDefault(risk, written.getOrDefault(risk, root))));
-                        if (!rules.equals(common)) {
-                            own.put(new ClusterName(cluster.getKey()), rules);
-                        }
-                    }
+        var sections = clusters.get().asSection("one key for each cluster").values();
+        ConfigErrors.readEach(sections.entrySet(), cluster -> {
+            if (ClustersSection.isValidName(cluster.getKey())) {
+                var overrides = readOverrides(cluster.getValue().find("policy"));
+                var rules = applyOverrides(common, overrides);
+                ConfigErrors.readEach(ApprovalPolicy.RISKS, risk -> {
+                    var field = overrides.getOrDefault(risk, written.getOrDefault(risk, root));
+                    refuseEmptyGroups(risk, rules.ruleFor(risk), field);
                 });
+                if (!rules.equals(common)) {
+                    own.put(new ClusterName(cluster.getKey()), rules);
+                }
+            }
+        });
         return new ApprovalPolicy(common.rules(), own);
     }
 
@@ -70,12 +60,10 @@ final class PolicySection {
 
     private static ApprovalPolicy applyOverrides(ApprovalPolicy standard, Map<Risk, YamlField> written) {
         var rules = new EnumMap<>(standard.rules());
-        ConfigErrors.readEach(
-                written.entrySet(),
-                one -> rules.put(
-                        one.getKey(),
-                        applyOverrides(
-                                standard.ruleFor(one.getKey()), one.getValue().asSection(KEYS))));
+        ConfigErrors.readEach(written.entrySet(), one -> {
+            var rule = standard.ruleFor(one.getKey());
+            rules.put(one.getKey(), applyOverrides(rule, one.getValue().asSection(KEYS)));
+        });
         return new ApprovalPolicy(rules);
     }
 
@@ -101,20 +89,19 @@ final class PolicySection {
     }
 
     private void refuseEmptyGroups(Risk risk, Rule rule, YamlField field) {
-        rule.from().stream()
-                .sorted()
-                .filter(group -> people.get().countInGroups(Set.of(group)) == 0)
-                .findFirst()
-                .ifPresent(group -> {
-                    throw field.error(nameDefaultRule(risk, field) + "nobody is in the group " + group
-                            + ", so nobody could approve;" + " write groups: [" + group
-                            + "] for the people who may approve, or name another group here");
-                });
+        var groups = rule.from().stream().sorted().toList();
+        for (var group : groups) {
+            if (people.get().countInGroups(Set.of(group)) == 0) {
+                throw field.error(nameDefaultRule(risk, field) + "nobody is in the group " + group
+                        + ", so nobody could approve; write groups: [" + group
+                        + "] for the people who may approve, or name another group here");
+            }
+        }
         var allowed = people.get().countInGroups(rule.from());
         var isWritten = !field.keyPath().isEmpty();
         if (isWritten && rule.approvals() > allowed) {
             throw field.error("needs " + rule.approvals() + " approvals from "
-                    + String.join(", ", rule.from().stream().sorted().toList()) + ", which has only "
+                    + String.join(", ", groups) + ", which has only "
                     + Amounts.count(allowed, "person", "people")
                     + "; add people to the group, or require fewer approvals");
         }

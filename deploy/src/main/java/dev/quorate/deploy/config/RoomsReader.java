@@ -24,9 +24,9 @@ final class RoomsReader {
 
     RoomsReader(Supplier<ChatSettings> chats) {
         this.chats = chats;
-        ChatKind.all()
-                .forEach(kind ->
-                        kinds.add(new RoomKind(kind.name(), kind.rooms(), read -> read.hasService(kind.name()))));
+        for (var kind : ChatKind.all()) {
+            kinds.add(new RoomKind(kind.name(), kind.rooms(), read -> read.hasService(kind.name())));
+        }
         kinds.add(new RoomKind("console", CONSOLE, read -> read.console().isPresent()));
     }
 

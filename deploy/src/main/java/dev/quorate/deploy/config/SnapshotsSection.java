@@ -13,8 +13,8 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,8 +40,7 @@ final class SnapshotsSection {
         var section = field.asSection(KEYS);
         var keep = section.read("keep", SnapshotsSection::readKeepPolicy, RetentionPolicy.keepLast(USUALLY_KEPT));
         var programs = section.read("drill-with", SnapshotsSection::readFolders, List.<Path>of());
-        var copyTo = section.read(
-                "copy-to", at -> Optional.of(readCopyTo(at)), Optional.<SnapshotSettings.OffSiteCopy>empty());
+        var copyTo = section.readOptional("copy-to", SnapshotsSection::readCopyTo);
         var every = section.require("every", "6h")
                 .asDuration(SHORTEST, LONGEST, "a time such as 30m, 6h or 1d, from 5s to 7d");
         return new SnapshotSettings(new SnapshotSchedule(every, keep), programs, copyTo);
@@ -65,16 +64,15 @@ final class SnapshotsSection {
     }
 
     private static List<Path> readFolders(YamlField field) {
-        return field.asList("[/opt/etcd-3.5, /opt/etcd-3.6]").stream()
-                .map(item -> {
-                    var folder = item.asPath("/opt/etcd-3.6");
-                    if (!Files.isDirectory(folder)) {
-                        throw item.error(
-                                "there is no folder " + folder + "; name the folder that holds etcd and etcdctl");
-                    }
-                    return folder;
-                })
-                .toList();
+        var folders = new ArrayList<Path>();
+        for (var item : field.asList("[/opt/etcd-3.5, /opt/etcd-3.6]")) {
+            var folder = item.asPath("/opt/etcd-3.6");
+            if (!Files.isDirectory(folder)) {
+                throw item.error("there is no folder " + folder + "; name the folder that holds etcd and etcdctl");
+            }
+            folders.add(folder);
+        }
+        return folders;
     }
 
     private static SnapshotSettings.OffSiteCopy readCopyTo(YamlField field) {

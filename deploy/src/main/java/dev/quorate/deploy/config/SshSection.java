@@ -71,10 +71,8 @@ final class SshSection {
     }
 
     private static SshKeys readKeysOr(SshKeys standard, YamlSection section) {
-        return Stream.of("key", "passphrase-file", "agent")
-                        .anyMatch(key -> section.find(key).isPresent())
-                ? readKeys(section)
-                : standard;
+        var own = Stream.of("key", "passphrase-file", "agent").flatMap(key -> section.find(key).stream());
+        return own.findAny().isPresent() ? readKeys(section) : standard;
     }
 
     private static SshKeys readKeys(YamlSection section) {
@@ -141,12 +139,8 @@ final class SshSection {
         if (!Address.isValid(host) || port > HIGHEST_PORT) {
             throw field.error("not a jump host; write " + JUMP);
         }
-        return new JumpHost(
-                new Address(host),
-                port,
-                Objects.requireNonNullElse(parts.group(1), standard.user()),
-                standard.keys(),
-                standard.knownHosts());
+        var user = Objects.requireNonNullElse(parts.group(1), standard.user());
+        return new JumpHost(new Address(host), port, user, standard.keys(), standard.knownHosts());
     }
 
     private static Optional<SshTunnel.ExitPoint> readTunnel(YamlField field) {

@@ -29,25 +29,19 @@ final class WatchSection {
             ConfiguredPeople people,
             boolean listens) {
         var onCall = new HashMap<ClusterName, Set<String>>();
-        ConfigErrors.readEach(
-                field.asSection("one key for each cluster").values().entrySet(), cluster -> {
-                    var name = new ClusterName(cluster.getKey());
-                    var approvers =
-                            policy.forCluster(name).ruleFor(Risk.DESTRUCTIVE).from();
-                    cluster.getValue()
-                            .find("watch")
-                            .flatMap(watch -> readOnCallGroups(watch, approvers, people))
-                            .ifPresent(groups -> onCall.put(name, groups));
-                });
+        var sections = field.asSection("one key for each cluster").values();
+        ConfigErrors.readEach(sections.entrySet(), cluster -> {
+            var name = new ClusterName(cluster.getKey());
+            var approvers = policy.forCluster(name).ruleFor(Risk.DESTRUCTIVE).from();
+            var watch = cluster.getValue().find("watch");
+            watch.flatMap(at -> readOnCallGroups(at, approvers, people)).ifPresent(groups -> onCall.put(name, groups));
+        });
         var watched = clusters.stream()
                 .map(ClusterSettings::inventory)
                 .filter(cluster -> listens || onCall.containsKey(cluster.name()))
                 .toList();
-        if (watched.size() > MOST_CLUSTERS
-                || watched.stream()
-                                .mapToInt(cluster -> cluster.endpoints().size())
-                                .sum()
-                        > MOST_ENDPOINTS) {
+        var endpoints = watched.stream().mapToInt(one -> one.endpoints().size()).sum();
+        if (watched.size() > MOST_CLUSTERS || endpoints > MOST_ENDPOINTS) {
             throw field.error("one bot watches at most " + MOST_CLUSTERS + " clusters and " + MOST_ENDPOINTS
                     + " endpoints" + (listens ? ", and with `http` it watches all" : "") + "; run another bot");
         }

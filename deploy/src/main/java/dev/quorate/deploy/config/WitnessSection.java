@@ -24,7 +24,7 @@ final class WitnessSection {
         if (section.values().isEmpty()) {
             throw field.error("no witness is configured; write rooms: [\"console:audit\"] or syslog: " + EXAMPLE);
         }
-        var syslog = section.read("syslog", at -> Optional.of(readSyslog(at)), Optional.<InetSocketAddress>empty());
+        var syslog = section.readOptional("syslog", WitnessSection::readSyslog);
         return new WitnessSettings(section.find("rooms").map(names::read).orElse(List.of()), syslog);
     }
 

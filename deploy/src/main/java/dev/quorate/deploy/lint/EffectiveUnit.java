@@ -22,10 +22,8 @@ record EffectiveUnit(
         Optional<Container> container) {
     static EffectiveUnit of(SystemdUnit unit) {
         var effectiveUnit = computeOnHost(unit);
-        return effectiveUnit
-                .findContainerRun()
-                .map(run -> effectiveUnit.enterContainer(run, unit))
-                .orElse(effectiveUnit);
+        var containerRun = effectiveUnit.findContainerRun();
+        return containerRun.map(run -> effectiveUnit.enterContainer(run, unit)).orElse(effectiveUnit);
     }
 
     private static EffectiveUnit computeOnHost(SystemdUnit unit) {
@@ -119,10 +117,10 @@ record EffectiveUnit(
         }
 
         EffectiveUnit build() {
-            unset.forEach(word -> environment
+            environment
                     .entrySet()
                     .removeIf(entry ->
-                            word.equals(entry.getKey()) || word.equals(entry.getKey() + "=" + entry.getValue())));
+                            unset.contains(entry.getKey()) || unset.contains(entry.getKey() + "=" + entry.getValue()));
             var commands = starts.stream()
                     .map(this::parseCommand)
                     .flatMap(Optional::stream)
@@ -162,10 +160,8 @@ record EffectiveUnit(
 
         /// Expands a variable that is a whole word into the words of its value.
         private List<String> expandVariable(String word) {
-            var known = word.startsWith("$")
-                    ? Optional.ofNullable(environment.get(word.substring(1)))
-                    : Optional.<String>empty();
-            return known.map(value -> SystemdWords.ofCommand(value).words()).orElse(List.of(word));
+            var value = word.startsWith("$") ? environment.get(word.substring(1)) : null;
+            return value == null ? List.of(word) : SystemdWords.ofCommand(value).words();
         }
     }
 }

@@ -71,11 +71,10 @@ final class EtcdConfigFile {
             return;
         }
         var wrong = checkType(key, kind.get(), value);
-        wrong.ifPresent(wanted -> report.fail(
-                "etcd refuses to start with "
-                        + (value.isArray() ? "a list" : value.isObject() ? "a mapping" : value.toString()) + " under "
-                        + key,
-                "write " + wanted));
+        if (wrong.isPresent()) {
+            var found = value.isArray() ? "a list" : value.isObject() ? "a mapping" : value.toString();
+            report.fail("etcd refuses to start with " + found + " under " + key, "write " + wrong.get());
+        }
         var text = value.isArray()
                 ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
                 : value.isNumber() && kind.get() != FlagKind.TEXT
@@ -95,17 +94,14 @@ final class EtcdConfigFile {
             return value.isArray() ? Optional.empty() : Optional.of("a list, as in [" + value.asText() + "]");
         }
         var whole = value.isNumber() && value.canConvertToExactIntegral();
-        return Optional.of(
-                        switch (kind) {
-                            case TEXT ->
-                                value.isContainerNode()
-                                        ? "one string, separated by commas"
-                                        : value.isTextual() ? "" : "it in quotes";
-                            case SWITCH -> value.isBoolean() ? "" : "true or false, without quotes";
-                            case COUNT, INTEGER -> whole ? "" : "a whole number, without quotes or a unit";
-                            case DURATION -> whole ? "" : "nanoseconds, as in 5000000000 for 5s";
-                        })
-                .filter(wanted -> !wanted.isEmpty());
+        var wanted = switch (kind) {
+            case TEXT ->
+                value.isTextual() ? "" : value.isContainerNode() ? "one string, separated by commas" : "it in quotes";
+            case SWITCH -> value.isBoolean() ? "" : "true or false, without quotes";
+            case COUNT, INTEGER -> whole ? "" : "a whole number, without quotes or a unit";
+            case DURATION -> whole ? "" : "nanoseconds, as in 5000000000 for 5s";
+        };
+        return wanted.isEmpty() ? Optional.empty() : Optional.of(wanted);
     }
 
     private static String normalizeKey(String key) {

@@ -72,12 +72,11 @@ record ExecCommandCheck(SystemdUnit unit, EffectiveUnit computed, UnitSettings s
             var starts = unitFile.text().findServiceEntries("ExecStart");
             if (!starts.isEmpty()) {
                 if (!starts.getFirst().value().isEmpty()) {
-                    report.withLabel(unitFile.label())
-                            .atLine(starts.getFirst().line())
-                            .fail(
-                                    "the unit's own ExecStart= stays beside this one, and systemd refuses a unit with"
-                                            + " two",
-                                    "write an empty ExecStart= in the line above");
+                    var line = report.withLabel(unitFile.label())
+                            .atLine(starts.getFirst().line());
+                    line.fail(
+                            "the unit's own ExecStart= stays beside this one, and systemd refuses a unit with two",
+                            "write an empty ExecStart= in the line above");
                 }
                 return;
             }
@@ -86,13 +85,8 @@ record ExecCommandCheck(SystemdUnit unit, EffectiveUnit computed, UnitSettings s
 
     private static boolean deletesFiles(String command) {
         var words = SystemdWords.ofCommand(command).words();
-        if (words.isEmpty()) {
-            return false;
-        }
-        if (words.stream()
-                .skip(1)
-                .allMatch(
-                        word -> word.startsWith("-") || OF_RUNTIME.matcher(word).matches())) {
+        var operands = words.stream().skip(1).filter(word -> !word.startsWith("-"));
+        if (operands.allMatch(OF_RUNTIME.asMatchPredicate())) {
             return false;
         }
         var program = EffectiveUnit.stripExecPrefixes(words.getFirst());

@@ -38,13 +38,13 @@ record FlagSettingsCheck(SystemdUnit unit, UnitSettings settings, LintReport rep
     void checkRemovedIn(Version version) {
         settings.flags()
                 .values()
-                .forEach((flag, value) -> DroppedFlags.of(flag, version)
-                        .ifPresent(dropped -> report.fail(
-                                "etcd " + dropped.since() + " and newer refuse to start with --" + flag
-                                        + ", which was removed",
-                                RenamedFlag.of(flag)
-                                        .map(renamed -> renamed.describeReplacement("--"::concat, value))
-                                        .orElse("remove it"))));
+                .forEach((flag, value) -> DroppedFlags.of(flag, version).ifPresent(dropped -> {
+                    var what = "etcd " + dropped.since() + " and newer refuse to start with --" + flag
+                            + ", which was removed";
+                    var replacement =
+                            RenamedFlag.of(flag).map(renamed -> renamed.describeReplacement("--"::concat, value));
+                    report.fail(what, replacement.orElse("remove it"));
+                }));
         var ignored = VersionEffect.DISCOVERY_IGNORED;
         if (settings.variables().containsKey("ETCD_DISCOVERY") && ignored.in(version)) {
             report.fail("etcd " + version + " " + ignored.effect() + " (" + ignored.source() + ")", ignored.remedy());
@@ -90,9 +90,9 @@ record FlagSettingsCheck(SystemdUnit unit, UnitSettings settings, LintReport rep
         if (correction.isEmpty() || SettingValueCheck.hasQuotes(value)) {
             return;
         }
+        var lowercase = value.toLowerCase(Locale.ROOT);
         if (name.equals("log-level")
-                && SettingValues.findCorrection(name, value.toLowerCase(Locale.ROOT))
-                        .isEmpty()) {
+                && SettingValues.findCorrection(name, lowercase).isEmpty()) {
             report.warn("etcd 3.4 refuses to start with the log level `" + value + "`", "write it in lowercase");
         } else {
             report.fail(

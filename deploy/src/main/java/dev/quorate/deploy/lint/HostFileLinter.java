@@ -27,10 +27,9 @@ public record HostFileLinter(List<LiveCluster> clusters) {
             var parsedHostFile = new HostFileReader(file).read();
             lines.addAll(parsedHostFile.lines());
             environmentFiles.addAll(parsedHostFile.environmentFiles());
-            parsedHostFile
-                    .units()
-                    .forEach(unit -> dropIns.computeIfAbsent(groupKey(unit), _ -> new ArrayList<>())
-                            .add(unit));
+            for (var unit : parsedHostFile.units()) {
+                dropIns.computeIfAbsent(groupKey(unit), _ -> new ArrayList<>()).add(unit);
+            }
         }
         var units = dropIns.values().stream().map(HostFileLinter::mergeUnits).toList();
         for (var unit : units) {
@@ -55,11 +54,8 @@ public record HostFileLinter(List<LiveCluster> clusters) {
 
     /// Files with the same name belong to different hosts, so each is checked alone.
     private static boolean isPartOf(EnvironmentFile file, SystemdUnit unit, List<EnvironmentFile> all) {
-        return unit.environmentFiles().stream().anyMatch(file::isNamedBy)
-                && all.stream()
-                                .filter(other -> other.name().equals(file.name()))
-                                .count()
-                        == 1;
+        var namesakes = all.stream().filter(other -> other.name().equals(file.name()));
+        return unit.environmentFiles().stream().anyMatch(file::isNamedBy) && namesakes.count() == 1;
     }
 
     /// A unit from a whole configuration is checked alone. Single files are grouped by their folder's unit.
@@ -72,12 +68,9 @@ public record HostFileLinter(List<LiveCluster> clusters) {
 
     private static SystemdUnit mergeUnits(List<SystemdUnit> units) {
         var first = units.getFirst();
-        return units.size() == 1
-                ? first
-                : new SystemdUnit(
-                        first.name() + " with " + units.size() + " files",
-                        first.name(),
-                        units.stream().flatMap(unit -> unit.parts().stream()).toList());
+        var parts = units.stream().flatMap(unit -> unit.parts().stream()).toList();
+        var label = first.name() + " with " + units.size() + " files";
+        return units.size() == 1 ? first : new SystemdUnit(label, first.name(), parts);
     }
 
     private void checkUnit(SystemdUnit unit, LintReport report) {

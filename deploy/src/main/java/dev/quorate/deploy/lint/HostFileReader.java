@@ -71,11 +71,8 @@ record HostFileReader(Path path) {
         try {
             return parseTree(JSON.readTree(text), "JSON");
         } catch (JacksonException e) {
-            return reportMalformed(
-                    "JSON",
-                    e.getLocation() == null
-                            ? OptionalInt.empty()
-                            : OptionalInt.of(e.getLocation().getLineNr()));
+            var at = e.getLocation();
+            return reportMalformed("JSON", at == null ? OptionalInt.empty() : OptionalInt.of(at.getLineNr()));
         }
     }
 
@@ -104,10 +101,8 @@ record HostFileReader(Path path) {
     }
 
     private static boolean isProvisioningConfig(JsonNode root, String kind) {
-        return root.has("ignition")
-                || (kind.equals("YAML")
-                        && Stream.of("variant", "etcd", "systemd", "storage", "coreos")
-                                .anyMatch(root::has));
+        var yamlKeys = Stream.of("variant", "etcd", "systemd", "storage", "coreos");
+        return root.has("ignition") || (kind.equals("YAML") && yamlKeys.anyMatch(root::has));
     }
 
     private ParsedHostFile withSummary(ParsedHostFile parsedHostFile, String kind) {
@@ -162,10 +157,8 @@ record HostFileReader(Path path) {
             if (bytes.length > LARGEST) {
                 throw new IOException("larger than 1 MiB");
             }
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+            var decoder = StandardCharsets.UTF_8.newDecoder();
+            return decoder.decode(ByteBuffer.wrap(bytes)).toString();
         }
     }
 

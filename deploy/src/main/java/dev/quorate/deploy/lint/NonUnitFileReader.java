@@ -20,9 +20,8 @@ record NonUnitFileReader(String label) {
 
     Optional<ParsedHostFile> readTree(JsonNode root) {
         if (root.path("kind").asText().equals("Pod")) {
-            return root.path("spec")
-                    .path("containers")
-                    .valueStream()
+            var containers = root.path("spec").path("containers").valueStream();
+            return containers
                     .filter(container -> container.path("name").asText().startsWith("etcd"))
                     .findFirst()
                     .map(container -> readStaticPod(root.path("spec"), container));
@@ -39,18 +38,16 @@ record NonUnitFileReader(String label) {
     /// Reads it as the `podman run` that would do the same.
     private ParsedHostFile readStaticPod(JsonNode spec, JsonNode container) {
         var command = new ArrayList<>(List.of("podman", "run"));
-        container
-                .path("env")
-                .forEach(one -> command.add("--env=" + one.path("name").asText() + "="
-                        + one.path("value").asText("${valueFrom}")));
-        container
-                .path("volumeMounts")
-                .valueStream()
-                .filter(mount -> spec.path("volumes")
-                        .valueStream()
-                        .anyMatch(volume -> volume.path("name").equals(mount.path("name")) && !volume.has("emptyDir")))
-                .forEach(mount ->
-                        command.add("--volume=volume:" + mount.path("mountPath").asText()));
+        for (var variable : container.path("env")) {
+            var value = variable.path("value").asText("${valueFrom}");
+            command.add("--env=" + variable.path("name").asText() + "=" + value);
+        }
+        for (var mount : container.path("volumeMounts")) {
+            var lasting = spec.path("volumes").valueStream().filter(volume -> !volume.has("emptyDir"));
+            if (lasting.anyMatch(volume -> volume.path("name").equals(mount.path("name")))) {
+                command.add("--volume=volume:" + mount.path("mountPath").asText());
+            }
+        }
         command.add(container.path("image").asText("etcd"));
         // kubelet expands $(NAME), so such a value is unresolved here, like ${NAME} in a unit.
         Stream.of("command", "args")
@@ -99,16 +96,11 @@ record NonUnitFileReader(String label) {
                 default -> values.put(entry.key(), entry.value());
             }
         }
-        entries.add(new UnitFileContent.Entry(
-                text.entries().stream()
-                        .filter(entry -> entry.key().equals("Exec"))
-                        .mapToInt(UnitFileContent.Entry::line)
-                        .max()
-                        .orElse(1),
-                "Service",
-                "ExecStart",
-                "podman run --env-host" + volumes + " " + values.getOrDefault("Image", "etcd") + " "
-                        + values.getOrDefault("Exec", "")));
+        var execs = text.entries().stream().filter(entry -> entry.key().equals("Exec"));
+        var line = execs.mapToInt(UnitFileContent.Entry::line).max().orElse(1);
+        var command = "podman run --env-host" + volumes + " " + values.getOrDefault("Image", "etcd") + " "
+                + values.getOrDefault("Exec", "");
+        entries.add(new UnitFileContent.Entry(line, "Service", "ExecStart", command));
         var unitFile = new UnitFile(
                 label, "etcd.service", UnitFile.Directory.ETC, new UnitFileContent(entries, text.faults()));
         return new ParsedHostFile(

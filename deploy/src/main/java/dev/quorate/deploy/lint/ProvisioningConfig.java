@@ -42,13 +42,12 @@ record ProvisioningConfig(String label, JsonNode root) {
                         file.path() + " is remote or compressed, and was not checked",
                         "if it has settings, name the file itself too");
             }
-            file.text()
-                    .ifPresent(
-                            text -> file.findUnitName().ifPresent(unit -> addUnitFile(parts, unit, file.name(), text)));
-            file.text()
-                    .filter(text -> !text.startsWith("#!") && EnvironmentFile.isEnvironmentFile(text))
-                    .ifPresent(text ->
-                            environmentFiles.add(new EnvironmentFile(label + ", " + file.path(), file.name(), text)));
+            file.text().ifPresent(text -> {
+                file.findUnitName().ifPresent(unit -> addUnitFile(parts, unit, file.name(), text));
+                if (!text.startsWith("#!") && EnvironmentFile.isEnvironmentFile(text)) {
+                    environmentFiles.add(new EnvironmentFile(label + ", " + file.path(), file.name(), text));
+                }
+            });
         }
         for (var unit : pickKey(root, "systemd", "coreos").path("units")) {
             var name = unit.path("name").asText();

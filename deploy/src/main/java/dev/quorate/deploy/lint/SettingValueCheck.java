@@ -118,8 +118,7 @@ record SettingValueCheck(SystemdUnit unit, UnitSettings settings, LintReport rep
     }
 
     private void checkWrapperName() {
-        var isUnset = unit.effectiveFiles().stream()
-                .flatMap(unitFile -> unitFile.text().findServiceEntries("UnsetEnvironment").stream())
+        var isUnset = unit.findServiceEntries("UnsetEnvironment").stream()
                 .anyMatch(entry ->
                         SystemdWords.ofAssignments(entry.value()).words().contains("ETCD_NAME"));
         if (settings.usesEtcdWrapper() && settings.hasFlag("name") && !isUnset && !unit.hasMainFile()) {

@@ -40,9 +40,7 @@ record SystemdUnit(
     /// The paths after `EnvironmentFile=`, in systemd's order.
     List<String> environmentFiles() {
         var paths = new ArrayList<String>();
-        for (var entry : effectiveFiles().stream()
-                .flatMap(unitFile -> unitFile.text().findServiceEntries("EnvironmentFile").stream())
-                .toList()) {
+        for (var entry : findServiceEntries("EnvironmentFile")) {
             if (entry.value().isEmpty()) {
                 paths.clear();
             } else {
@@ -56,25 +54,20 @@ record SystemdUnit(
     /// Returns the unit with the variables of those files that it names.
     SystemdUnit withEnvironmentFiles(List<EnvironmentFile> files) {
         var all = new HashMap<>(variables);
-        environmentFiles()
-                .forEach(path -> files.stream()
-                        .filter(file -> file.isNamedBy(path))
-                        .findFirst()
-                        .ifPresent(file -> all.putAll(file.parseVariables())));
-        var given = environmentFiles().stream().allMatch(path -> files.stream().anyMatch(file -> file.isNamedBy(path)));
-        return new SystemdUnit(
-                label,
-                name,
-                parts,
-                all,
-                command,
-                given
-                        && (complete
-                                || (hasMainFile()
-                                        && effectiveFiles().stream()
-                                                .anyMatch(unitFile -> !unitFile.text()
-                                                        .findServiceEntries("ExecStart")
-                                                        .isEmpty()))));
+        var allGiven = true;
+        for (var path : environmentFiles()) {
+            var given = files.stream().filter(file -> file.isNamedBy(path)).findFirst();
+            given.ifPresent(file -> all.putAll(file.parseVariables()));
+            allGiven &= given.isPresent();
+        }
+        var startsItself = hasMainFile() && !findServiceEntries("ExecStart").isEmpty();
+        return new SystemdUnit(label, name, parts, all, command, allGiven && (complete || startsItself));
+    }
+
+    List<UnitFileContent.Entry> findServiceEntries(String key) {
+        return effectiveFiles().stream()
+                .flatMap(unitFile -> unitFile.text().findServiceEntries(key).stream())
+                .toList();
     }
 
     boolean hasMainFile() {

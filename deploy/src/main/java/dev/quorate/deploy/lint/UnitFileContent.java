@@ -29,9 +29,8 @@ record UnitFileContent(List<Entry> entries, List<Flaw> faults) {
         var parser = new Parser();
         var lines = text.lines().toList();
         for (var at = 0; at < lines.size(); at++) {
-            parser.readLine(
-                    lines.get(at),
-                    at + 1 < lines.size() && lines.get(at + 1).stripLeading().startsWith("--"));
+            var next = at + 1 < lines.size() ? lines.get(at + 1) : "";
+            parser.readLine(lines.get(at), next.stripLeading().startsWith("--"));
         }
         parser.endLogicalLine();
         return new UnitFileContent(parser.entries, parser.faults);
@@ -124,11 +123,8 @@ record UnitFileContent(List<Entry> entries, List<Flaw> faults) {
             } else if (section.isEmpty()) {
                 reportNoSection();
             } else {
-                entries.add(new Entry(
-                        begin,
-                        section,
-                        text.substring(0, equals).strip(),
-                        text.substring(equals + 1).strip()));
+                var value = text.substring(equals + 1).strip();
+                entries.add(new Entry(begin, section, text.substring(0, equals).strip(), value));
             }
         }
 

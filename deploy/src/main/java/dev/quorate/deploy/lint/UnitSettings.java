@@ -21,9 +21,8 @@ record UnitSettings(Optional<String> program, ParsedFlags flags, SortedMap<Strin
             Pattern.compile("<[^<>]+>|\\{(?:(?:PRIVATE|PUBLIC)_IPV[46]|HOSTNAME)}|\\$\\{?[A-Za-z_]");
 
     static UnitSettings of(EffectiveUnit effectiveUnit) {
-        var start = effectiveUnit.starts().isEmpty()
-                ? List.<String>of()
-                : effectiveUnit.starts().getLast();
+        var starts = effectiveUnit.starts();
+        var start = starts.isEmpty() ? List.<String>of() : starts.getLast();
         var variables = new TreeMap<String, String>();
         effectiveUnit.environment().forEach((name, value) -> {
             if (SettingNames.isVariable(name)) {

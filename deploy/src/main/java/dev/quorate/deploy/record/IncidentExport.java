@@ -20,49 +20,49 @@ public final class IncidentExport {
         markup = new ExportMarkup(redactor);
     }
 
-    public static List<String> toMarkdown(SqlAuditRecord journal, IncidentId id) {
-        var export = of(journal, id);
+    public static List<String> toMarkdown(SqlAuditRecord audit, IncidentId id) {
+        var export = of(audit, id);
         var lines = new ArrayList<>(export.toMarkdown("#"));
-        for (var run : export.readRunExports(journal)) {
+        for (var run : export.readRunExports(audit)) {
             lines.add("");
             lines.addAll(run.toMarkdown("##"));
         }
         return lines;
     }
 
-    public static List<String> toHtml(SqlAuditRecord journal, IncidentId id) {
-        var export = of(journal, id);
+    public static List<String> toHtml(SqlAuditRecord audit, IncidentId id) {
+        var export = of(audit, id);
         var body = new ArrayList<>(export.toHtml(1));
-        export.readRunExports(journal).forEach(run -> body.addAll(run.toHtml(2)));
+        export.readRunExports(audit).forEach(run -> body.addAll(run.toHtml(2)));
         return ExportMarkup.htmlPage(export.history.title(), body);
     }
 
     /// Returns the input for `quorate record verify FILE`: the incident's events as stored, and an export of each
     /// plan.
-    public static List<String> toJson(SqlAuditRecord journal, IncidentId id) {
+    public static List<String> toJson(SqlAuditRecord audit, IncidentId id) {
         var asRun = new RunId(id.value());
         IncidentHistory history;
         try {
-            history = IncidentHistory.read(id, journal.incidents(), journal);
+            history = IncidentHistory.read(id, audit.incidents(), audit);
         } catch (StoreException e) {
-            return List.of(RunExport.unreadableRunToJson(journal, asRun, e).toPrettyString());
+            return List.of(RunExport.unreadableRunToJson(audit, asRun, e).toPrettyString());
         }
         var state = history.incident().isOpen() ? "open" : "over";
-        var json = RunExport.toJson(asRun, "", state, journal.listSealedEvents(asRun), history.toLines())
+        var json = RunExport.toJson(asRun, "", state, audit.listSealedEvents(asRun), history.toLines())
                 .put("format", ExportVerifier.INCIDENT_FORMAT);
         var plans = json.putArray("plans");
-        history.incident().plans().forEach(plan -> plans.add(RunExport.toJson(journal, plan.run())));
+        history.incident().plans().forEach(plan -> plans.add(RunExport.toJson(audit, plan.run())));
         return List.of(json.toPrettyString());
     }
 
-    private static IncidentExport of(SqlAuditRecord journal, IncidentId id) {
-        return new IncidentExport(IncidentHistory.read(id, journal.incidents(), journal), UnaryOperator.identity());
+    private static IncidentExport of(SqlAuditRecord audit, IncidentId id) {
+        return new IncidentExport(IncidentHistory.read(id, audit.incidents(), audit), UnaryOperator.identity());
     }
 
-    private List<RunExport> readRunExports(SqlAuditRecord journal) {
+    private List<RunExport> readRunExports(SqlAuditRecord audit) {
         return history.runs().stream()
-                .map(run -> new RunExport(
-                        run, journal.listSealedEvents(run.getFirst().run())))
+                .map(run ->
+                        new RunExport(run, audit.listSealedEvents(run.getFirst().run())))
                 .toList();
     }
 
@@ -71,9 +71,9 @@ public final class IncidentExport {
         var lines = new ArrayList<>(List.of(heading + " " + TextEscaper.escapeLabel(history.title()), ""));
         lines.addAll(markup.factsAsMarkdown(history.summary().facts()));
         lines.addAll(List.of("", heading + "# Timeline", ""));
-        history.timeline()
-                .forEach(timelineEntry -> lines.add("- " + Timestamps.formatToSecond(timelineEntry.at()) + " "
-                        + markup.codeSpan(timelineEntry.text())));
+        for (var entry : history.timeline()) {
+            lines.add("- " + Timestamps.formatToSecond(entry.at()) + " " + markup.codeSpan(entry.text()));
+        }
         lines.addAll(List.of("", "<details><summary>What the rooms read</summary>", ""));
         postedMessages().forEach(line -> lines.add("    " + line));
         lines.addAll(List.of("", "</details>"));
@@ -99,13 +99,8 @@ public final class IncidentExport {
         var lines = new ArrayList<String>();
         for (var diagnosed : history.incident().eventsOf(IncidentEvent.Diagnosed.class)) {
             lines.add(Timestamps.formatToSecond(diagnosed.at()));
-            diagnosed
-                    .event()
-                    .text()
-                    .lines()
-                    .map(markup.redactor())
-                    .map(TextEscaper::escapeLine)
-                    .forEach(line -> lines.add("  " + line));
+            var posted = diagnosed.event().text().lines();
+            posted.map(markup.redactor()).map(TextEscaper::escapeLine).forEach(line -> lines.add("  " + line));
         }
         return lines;
     }

@@ -1,6 +1,5 @@
 package dev.quorate.deploy.record;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
@@ -33,12 +32,9 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
     /// A plan that cannot be read keeps only its line in the incident.
     public static IncidentHistory read(IncidentId id, IncidentRecord incidents, AuditRecord auditRecord) {
         var incident = new Incident(incidents.entries(id));
+        var runs = incident.plans().stream().map(plan -> readEntries(plan, auditRecord));
         return new IncidentHistory(
-                incident,
-                incident.plans().stream()
-                        .map(plan -> readEntries(plan, auditRecord))
-                        .filter(entries -> !entries.isEmpty())
-                        .toList());
+                incident, runs.filter(entries -> !entries.isEmpty()).toList());
     }
 
     private static List<RunEntry> readEntries(IncidentEvent.PlanAsked plan, AuditRecord auditRecord) {
@@ -87,32 +83,20 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
         var lines = new ArrayList<>(List.of(incident.id() + " - " + summary().describeState()));
         summary().facts().forEach((name, text) -> lines.add(name + ": " + TextEscaper.escapeLine(text)));
         lines.add("");
-        timeline()
-                .forEach(timelineEntry ->
-                        lines.add(Timestamps.formatToMilli(timelineEntry.at()) + "  " + timelineEntry.text()));
+        timeline().forEach(entry -> lines.add(Timestamps.formatToMilli(entry.at()) + "  " + entry.text()));
         return lines;
     }
 
     public List<ObjectNode> toJson() {
         return timeline().stream()
-                .map(timelineEntry -> toJson(incident, timelineEntry.at(), timelineEntry.text())
-                        .put("event", timelineEntry.event()))
+                .map(entry -> toJson(incident, entry.at(), entry.text()).put("event", entry.event()))
                 .toList();
     }
 
-    /// The fields that each line of `--json` has.
+    /// The fields that each line of `--json` about an incident has.
     static ObjectNode toJson(Incident incident, Instant at, String text) {
-        return JsonNodeFactory.instance
-                .objectNode()
+        return RunList.newJsonLine("incident", incident.isOpen() ? "open" : "over", text)
                 .put("at", at.toString())
-                .put("kind", "incident")
-                .putNull("room")
-                .putNull("thread")
-                .putNull("plan")
-                .putNull("run")
-                .putNull("step")
-                .put("state", incident.isOpen() ? "open" : "over")
-                .put("text", text)
                 .put("incident", incident.id().value())
                 .put("cluster", incident.opened().cluster());
     }

@@ -3,7 +3,6 @@ package dev.quorate.deploy.record;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentId;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.IncidentRecord;
 import java.util.ArrayList;
@@ -17,13 +16,13 @@ public final class IncidentList {
     private final List<RunList.Row> rows = new ArrayList<>();
 
     /// It reads no further than the first incident that was opened before the filter's time.
-    public IncidentList(IncidentRecord journal, RunList.Filter filter) {
-        for (var id : journal.all()) {
+    public IncidentList(IncidentRecord incidents, RunList.Filter filter) {
+        for (var id : incidents.all()) {
             if (rows.size() == filter.limit()) {
                 break;
             }
             try {
-                var incident = new Incident(journal.entries(id));
+                var incident = new Incident(incidents.entries(id));
                 if (incident.entries().getFirst().at().isBefore(filter.since())) {
                     break;
                 }
@@ -47,17 +46,8 @@ public final class IncidentList {
         var runs = json.putArray("runs");
         incident.plans().forEach(plan -> runs.add(plan.run().value()));
         var state = json.path("state").asText();
-        return new RunList.Row(
-                Stream.of(
-                                Timestamps.formatToSecond(opened.since()),
-                                incident.id().value(),
-                                opened.cluster(),
-                                state,
-                                owner.orElse(""),
-                                cause)
-                        .map(TextEscaper::escapeLine)
-                        .toList(),
-                json);
+        var time = Timestamps.formatToSecond(opened.since());
+        return RunList.Row.of(json, time, incident.id().value(), opened.cluster(), state, owner.orElse(""), cause);
     }
 
     private static RunList.Row unreadableRow(IncidentId id, String why) {

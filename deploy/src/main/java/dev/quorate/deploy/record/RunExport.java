@@ -67,17 +67,17 @@ public final class RunExport {
         return toJson(last.run(), last.digest().hex(), last.state().label(), sealed, history.toLines());
     }
 
-    /// Like `json`. For a run that this version cannot read, it has the reason instead of the text.
-    public static ObjectNode toJson(SqlAuditRecord journal, RunId run) {
+    /// Like `toJson()`. For a run that this version cannot read, it has the reason instead of the text.
+    public static ObjectNode toJson(SqlAuditRecord audit, RunId run) {
         try {
-            return new RunExport(journal.entries(run), journal.listSealedEvents(run)).toJson();
+            return new RunExport(audit.entries(run), audit.listSealedEvents(run)).toJson();
         } catch (StoreException e) {
-            return unreadableRunToJson(journal, run, e);
+            return unreadableRunToJson(audit, run, e);
         }
     }
 
-    static ObjectNode unreadableRunToJson(SqlAuditRecord journal, RunId run, StoreException unreadable) {
-        var sealed = journal.listSealedEvents(run);
+    static ObjectNode unreadableRunToJson(SqlAuditRecord audit, RunId run, StoreException unreadable) {
+        var sealed = audit.listSealedEvents(run);
         if (sealed.isEmpty()) {
             throw unreadable;
         }
@@ -128,16 +128,8 @@ public final class RunExport {
                 .forEach(phase -> lines.add("- " + phase.formatStart() + ", " + phase.formatSeconds() + ": "
                         + markup.codeSpan(phase.what())));
         var picture = QuorumPicture.of(entries);
-        lines.addAll(List.of(
-                "",
-                section + "Quorum",
-                "",
-                "![The quorum through the run](" + toDataUrl(picture) + ")",
-                "",
-                markup.codeSpan(picture.altText()),
-                "",
-                section + "The plan",
-                ""));
+        lines.addAll(List.of("", section + "Quorum", "", "![The quorum through the run](" + toDataUrl(picture) + ")"));
+        lines.addAll(List.of("", markup.codeSpan(picture.altText()), "", section + "The plan", ""));
         planLines().forEach(line -> lines.add("    " + line));
         lines.addAll(List.of(
                 "", section + "What happened", "", "<details><summary>Every event, and the journal</summary>", ""));

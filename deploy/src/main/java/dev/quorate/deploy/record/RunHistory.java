@@ -1,6 +1,5 @@
 package dev.quorate.deploy.record;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.notice.PlanPlainText;
 import dev.quorate.core.notice.TextEscaper;
@@ -109,17 +108,14 @@ public final class RunHistory {
     private ObjectNode toJson(DescribedEvent event, String line) {
         var place = event.now().place();
         var entry = event.entry();
-        var json = JsonNodeFactory.instance
-                .objectNode()
+        var state = event.now().state().label();
+        var json = RunList.newJsonLine(eventKind(entry.event()), state, line)
                 .put("at", entry.at().toString())
-                .put("kind", eventKind(entry.event()))
                 .put("room", place.room())
                 .put("thread", place.thread())
                 .put("plan", plan.digest().brief())
                 .put("run", entry.run().value())
                 .put("step", findStep(entry.event()).map(Mark::step).orElse(null))
-                .put("state", event.now().state().label())
-                .put("text", line)
                 .put("sequence", entry.sequence())
                 .put("event", entry.event().getClass().getSimpleName());
         if (entry.event() instanceof RunEvent.Proposed(var request, _, _)) {

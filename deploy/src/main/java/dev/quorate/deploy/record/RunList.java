@@ -14,9 +14,9 @@ import dev.quorate.store.table.RunHeading;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// All runs, newest first, one line each: time, run, cluster, state, who asked, for what.
@@ -26,7 +26,11 @@ public final class RunList {
     /// This is shown in place of a state.
     static final String UNREADABLE = "unreadable";
 
-    record Row(List<String> cells, ObjectNode json) {}
+    record Row(List<String> cells, ObjectNode json) {
+        static Row of(ObjectNode json, String... cells) {
+            return new Row(Stream.of(cells).map(TextEscaper::escapeLine).toList(), json);
+        }
+    }
 
     private final List<Row> rows;
 
@@ -41,15 +45,14 @@ public final class RunList {
     public record Filter(Instant since, Optional<String> cluster, int limit) {}
 
     /// Reads a run's events only if its heading does not say how it ended.
-    public static RunList of(SqlAuditRecord journal, Filter filter) {
-        var headings = journal.listHeadings();
-        return new RunList(
-                headings.stream()
-                        .filter(one -> filter.cluster().stream().allMatch(one.cluster()::equalsIgnoreCase))
-                        .flatMap(one -> rowSince(filter.since(), one, journal).stream())
-                        .limit(filter.limit())
-                        .toList(),
-                !headings.isEmpty());
+    public static RunList of(SqlAuditRecord audit, Filter filter) {
+        var headings = audit.listHeadings();
+        var rows = headings.stream()
+                .filter(one -> filter.cluster().stream().allMatch(one.cluster()::equalsIgnoreCase))
+                .flatMap(one -> rowSince(filter.since(), one, audit).stream())
+                .limit(filter.limit())
+                .toList();
+        return new RunList(rows, !headings.isEmpty());
     }
 
     private static Optional<Row> rowSince(Instant since, RunHeading one, AuditRecord auditRecord) {
@@ -83,18 +86,12 @@ public final class RunList {
         var run = RunProgress.of(entries);
         var at = entries.getFirst().at();
         var plan = run.request().plan();
-        return toRow(
-                new RunHeading(
-                        run.run(),
-                        at.toString(),
-                        plan.ask().cluster().value(),
-                        run.place(),
-                        run.digest().hex(),
-                        Optional.empty()),
-                at,
-                new RunHeading.Ending(
-                        run.state().label(), plan.title(), run.request().asker()),
-                run.stateLabel());
+        var cluster = plan.ask().cluster().value();
+        var heading = new RunHeading(
+                run.run(), at.toString(), cluster, run.place(), run.digest().hex(), Optional.empty());
+        var ending = new RunHeading.Ending(
+                run.state().label(), plan.title(), run.request().asker());
+        return toRow(heading, at, ending, run.stateLabel());
     }
 
     /// A plan that was withdrawn is stored as denied. Only its votes tell the two apart.
@@ -104,26 +101,16 @@ public final class RunList {
 
     /// `word` is the state as people read it.
     private static Row toRow(RunHeading one, Instant at, RunHeading.Ending end, String word) {
-        return new Row(
-                Stream.of(
-                                Timestamps.formatToSecond(at),
-                                one.run().value(),
-                                one.cluster(),
-                                word,
-                                end.asker(),
-                                end.title())
-                        .map(TextEscaper::escapeLine)
-                        .toList(),
-                toJson(one.run().value(), end.state(), end.title())
-                        .put("at", one.at())
-                        .put("room", one.place().room())
-                        .put("thread", one.place().thread())
-                        .put(
-                                "plan",
-                                one.digest()
-                                        .substring(0, Math.min(8, one.digest().length())))
-                        .put("cluster", one.cluster())
-                        .put("person", end.asker()));
+        var plan = one.digest().substring(0, Math.min(8, one.digest().length()));
+        var json = toJson(one.run().value(), end.state(), end.title())
+                .put("at", one.at())
+                .put("room", one.place().room())
+                .put("thread", one.place().thread())
+                .put("plan", plan)
+                .put("cluster", one.cluster())
+                .put("person", end.asker());
+        var time = Timestamps.formatToSecond(at);
+        return Row.of(json, time, one.run().value(), one.cluster(), word, end.asker(), end.title());
     }
 
     static Row unreadableRow(String run, String why) {
@@ -132,19 +119,17 @@ public final class RunList {
 
     /// Unknown fields of a run are null.
     private static ObjectNode toJson(String run, String state, String text) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .putNull("at")
-                .put("kind", "run")
-                .putNull("room")
-                .putNull("thread")
-                .putNull("plan")
+        return newJsonLine("run", state, text)
                 .put("run", run)
-                .putNull("step")
-                .put("state", state)
-                .put("text", text)
                 .putNull("cluster")
                 .putNull("person");
+    }
+
+    /// The fields that each line of `--json` has, in their order. The caller fills in those that it knows.
+    static ObjectNode newJsonLine(String kind, String state, String text) {
+        var json = JsonNodeFactory.instance.objectNode().putNull("at").put("kind", kind);
+        List.of("room", "thread", "plan", "run", "step").forEach(json::putNull);
+        return json.put("state", state).put("text", text);
     }
 
     public List<String> toLines() {
@@ -158,12 +143,11 @@ public final class RunList {
         var table = new ArrayList<List<String>>();
         table.add(headings);
         rows.forEach(row -> table.add(row.cells()));
-        var widths = IntStream.range(0, headings.size())
-                .map(column -> table.stream()
-                        .mapToInt(cells -> cells.get(column).length())
-                        .max()
-                        .orElse(0))
-                .toArray();
+        var widths = new int[headings.size()];
+        for (var cells : table) {
+            Arrays.setAll(
+                    widths, column -> Math.max(widths[column], cells.get(column).length()));
+        }
         return table.stream().map(cells -> padCells(cells, widths)).toList();
     }
 

@@ -17,15 +17,14 @@ public sealed interface RunMatch {
     /// `line` says why no single run matches, and what to type.
     record None(String line) implements RunMatch {}
 
-    static RunMatch find(SqlAuditRecord journal, String word) {
+    static RunMatch find(SqlAuditRecord audit, String word) {
         var exact =
-                journal.runs().stream().filter(run -> run.value().equals(word)).toList();
+                audit.runs().stream().filter(run -> run.value().equals(word)).toList();
         var fits = exact.isEmpty() && word.length() >= Digest.SHORTEST
-                ? journal.findRunsByDigest(word.toLowerCase(Locale.ROOT))
+                ? audit.findRunsByDigest(word.toLowerCase(Locale.ROOT))
                 : exact;
-        var incidents = journal.incidents().all().stream()
-                .filter(id -> id.matches(word))
-                .toList();
+        var incidents =
+                audit.incidents().all().stream().filter(id -> id.matches(word)).toList();
         var names = Stream.concat(fits.stream(), incidents.stream())
                 .map(Object::toString)
                 .toList();

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Recovers a starting engine from the audit record, and warns if the store was rolled back to an older copy.
-record AuditRecordTakeover(SqlAuditRecord journal, RecordBookmark bookmark, ReloadTracker reloads)
+record AuditRecordTakeover(SqlAuditRecord audit, RecordBookmark bookmark, ReloadTracker reloads)
         implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditRecordTakeover.class);
 
@@ -21,22 +21,20 @@ record AuditRecordTakeover(SqlAuditRecord journal, RecordBookmark bookmark, Relo
 
     /// Clears the evidence of a rollback last, so that it is found again after a crash in between.
     void recover(Engine engine, Clock clock) {
-        var lost = StoreRollback.findEvidence(journal, bookmark, reloads.lastEvent());
+        var lost = StoreRollback.findEvidence(audit, bookmark, reloads.lastEvent());
         if (lost.isPresent()) {
             LOG.warn("the record has gone back in time: {}", lost.get());
             engine.announce("My record has gone back in time. " + lost.get()
                     + " Later runs and denials are missing from it. I end the plans and runs that are open in"
                     + " it, and change nothing.\nSay `status`, then `diagnose`.");
             engine.recover(RecordContinuity.WENT_BACK);
-            journal.acceptOlderCopy(clock.now());
+            audit.acceptOlderCopy(clock.now());
         } else {
-            engine.recover(
-                    reloads.isHandedOver(journal.lastCheckpoint())
-                            ? RecordContinuity.UNBROKEN
-                            : RecordContinuity.UNKNOWN);
+            var isHandedOver = reloads.isHandedOver(audit.lastCheckpoint());
+            engine.recover(isHandedOver ? RecordContinuity.UNBROKEN : RecordContinuity.UNKNOWN);
         }
-        journal.attachBookmark(bookmark);
-        var noticed = journal.acceptedAt();
+        audit.attachBookmark(bookmark);
+        var noticed = audit.acceptedAt();
         engine.warnInStatus(() -> noticed.filter(at -> clock.now().isBefore(at.plus(IN_STATUS)))
                 .map(at -> "My record has gone back in time; I noticed that at " + Utc.day(at)
                         + ". It may lack runs and denials from before then."));

@@ -94,20 +94,11 @@ final class Bot {
         takeover = closeOnStop(
                 new AuditRecordTakeover(store.journal(), StoreRollback.bookmarkFor(configuration.store()), reloads));
         var kept = store.store();
-        var clusters = configuration.clusters().stream()
-                .map(cluster -> connectCluster(clusterConnector, cluster))
-                .toList();
-        engine = closeOnStop(new Engine(
-                new EngineParts(
-                        clusters,
-                        Runbooks.all(),
-                        configuration.policy(),
-                        configuration.people(),
-                        kept,
-                        openWitness(),
-                        clock),
-                configuration.watch(),
-                openPaging()));
+        var clusters =
+                configuration.clusters().stream().map(this::connectCluster).toList();
+        var parts = new EngineParts(
+                clusters, Runbooks.all(), configuration.policy(), configuration.people(), kept, openWitness(), clock);
+        engine = closeOnStop(new Engine(parts, configuration.watch(), openPaging()));
         site = configuration.page().map(this::createSite);
         site.map(WebSite::entrance).ifPresent(engine::connect);
         snapshots = new SnapshotThread(configuration, clusters, engine, this::mayAct, clock);
@@ -153,14 +144,14 @@ final class Bot {
         var heartbeat = new LoopHeartbeat(clock);
         runPeriodically(TICK, "expiry", () -> heartbeat.runRound(engine::tick));
         var forgeries = new ForgeryMonitor(store.journal(), engine::announce, clock);
-        runPeriodically(TICK, "forged deliveries", () -> whileLeading(forgeries::checkDeliveries));
-        runPeriodically(TRIM, "forged events", () -> whileLeading(forgeries::checkAuditRecord));
+        runWhileLeading(TICK, "forged deliveries", forgeries::checkDeliveries);
+        runWhileLeading(TRIM, "forged events", forgeries::checkAuditRecord);
         if (store.lease().isPresent()) {
-            runPeriodically(POLL_INTERVAL, "what others kept", () -> whileLeading(engine::handleStoredMessages));
-            consoles.forEach(console -> runPeriodically(
+            runWhileLeading(POLL_INTERVAL, "what others kept", engine::handleStoredMessages);
+            consoles.forEach(console -> runWhileLeading(
                     TRIM,
                     "old lines for other consoles",
-                    () -> whileLeading(() -> StandbyRelay.trim(store.journal().outbox(), console.chat()))));
+                    () -> StandbyRelay.trim(store.journal().outbox(), console.chat())));
         }
         closeOnStop(web.addLeaderRoutes(site.map(WebSite::routes).orElse(Routes.NONE)));
         beforeListening.run();
@@ -169,10 +160,7 @@ final class Bot {
         }
         services.forEach(this::openChat);
         awaitConnected();
-        runPeriodically(
-                TICK,
-                "reloads",
-                () -> whileLeading(() -> reloads.takeAnnouncement().ifPresent(engine::announce)));
+        runWhileLeading(TICK, "reloads", () -> reloads.takeAnnouncement().ifPresent(engine::announce));
         if (configuration.chats().console().map(ChatSettings.Console::allowAs).orElse(false)) {
             engine.announce(
                     "Drill: on the console root may speak as any person (allow-as). Two names may be one person.");
@@ -193,27 +181,17 @@ final class Bot {
         var backlogs =
                 new ChatBacklogCounter(services.stream().map(Connection::chat).toList(), store.journal());
         if (configuration.http().isPresent()) {
-            runPeriodically(COUNT, "backlogs", () -> whileLeading(backlogs::refresh));
+            runWhileLeading(COUNT, "backlogs", backlogs::refresh);
         }
         return new LeaderResources(engine.watch(), engine.watch(), engine::activity, backlogs::latestCounts, heartbeat);
     }
 
     private WebSite createSite(WebPageAddress address) {
-        var clusters = configuration.clusters().stream()
-                .map(ClusterSettings::inventory)
-                .toList();
+        var proxy = configuration.http().flatMap(HttpSettings::proxy);
+        var texts = new PageRunTexts(store.journal().store());
         return new WebSite(
-                new WebSite.Settings(
-                        address,
-                        configuration.people(),
-                        clusters,
-                        configuration.http().flatMap(HttpSettings::proxy)),
-                new WebSite.Sources(
-                        engine.watch(),
-                        store.journal(),
-                        new PageRunTexts(store.journal().store()),
-                        clusterConnector.redaction(),
-                        clock),
+                new WebSite.Settings(address, configuration.people(), configuration.inventories(), proxy),
+                new WebSite.Sources(engine.watch(), store.journal(), texts, clusterConnector.redaction(), clock),
                 web.sessions(clock));
     }
 
@@ -228,13 +206,7 @@ final class Bot {
     /// Waits for the chats to connect, because "ready" means listening. A chat that is down delays this only briefly.
     private void awaitConnected() {
         try {
-            for (var tenths = 0;
-                    tenths < TENTHS_TO_CONNECT
-                            && !closed
-                            && services.stream()
-                                    .anyMatch(service ->
-                                            service.chat().receiveFailure().isPresent());
-                    tenths++) {
+            for (var tenths = 0; tenths < TENTHS_TO_CONNECT && !closed && !isConnected(); tenths++) {
                 Thread.sleep(100);
             }
         } catch (InterruptedException _) {
@@ -243,6 +215,11 @@ final class Bot {
         services.forEach(service -> service.chat()
                 .receiveFailure()
                 .ifPresent(why -> LOG.warn("not connected to {} yet: {}", service.title(), why)));
+    }
+
+    private boolean isConnected() {
+        return services.stream()
+                .allMatch(service -> service.chat().receiveFailure().isEmpty());
     }
 
     /// Only logs a failure, because a bot that cannot start would not serve the other clusters either.
@@ -276,14 +253,16 @@ final class Bot {
         opened.push(thread::interrupt);
     }
 
-    private void whileLeading(Runnable work) {
-        if (store.mayAct()) {
-            try {
-                work.run();
-            } catch (StoreException e) {
-                LOG.debug("left out, for the store is away", e);
+    private void runWhileLeading(Duration pause, String name, Runnable work) {
+        runPeriodically(pause, name, () -> {
+            if (store.mayAct()) {
+                try {
+                    work.run();
+                } catch (StoreException e) {
+                    LOG.debug("left out, for the store is away", e);
+                }
             }
-        }
+        });
     }
 
     /// Records the incidents that this process has seen while the store was away.
@@ -302,7 +281,7 @@ final class Bot {
         return parked;
     }
 
-    private ClusterPorts connectCluster(ClusterConnector clusterConnector, ClusterSettings cluster) {
+    private ClusterPorts connectCluster(ClusterSettings cluster) {
         var ports = clusterConnector.connect(cluster);
         ports.open().forEach(opened::push);
         return ClusterPorts.of(

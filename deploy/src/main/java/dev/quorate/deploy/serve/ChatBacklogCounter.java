@@ -13,25 +13,25 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ChatBacklogCounter {
 
     private final List<ChatPort> chats;
-    private final SqlAuditRecord journal;
+    private final SqlAuditRecord audit;
     private final Map<String, OutboxBacklog> counted = new ConcurrentHashMap<>();
 
-    ChatBacklogCounter(List<ChatPort> chats, SqlAuditRecord journal) {
+    ChatBacklogCounter(List<ChatPort> chats, SqlAuditRecord audit) {
         this.chats = List.copyOf(chats);
-        this.journal = journal;
+        this.audit = audit;
     }
 
     void refresh() {
-        chats.forEach(chat -> counted.put(chat.chat(), journal.countUndelivered(chat.chat())));
+        chats.forEach(chat -> counted.put(chat.chat(), audit.countUndelivered(chat.chat())));
     }
 
     List<LeaderResources.ChatStatus> latestCounts() {
-        return chats.stream()
-                .map(chat -> {
-                    var backlog = counted.getOrDefault(chat.chat(), new OutboxBacklog(0, Optional.empty()));
-                    return new LeaderResources.ChatStatus(
-                            chat.chat(), chat.receiveFailure().isEmpty(), backlog.entries(), backlog.oldest());
-                })
-                .toList();
+        return chats.stream().map(this::latestCount).toList();
+    }
+
+    private LeaderResources.ChatStatus latestCount(ChatPort chat) {
+        var backlog = counted.getOrDefault(chat.chat(), new OutboxBacklog(0, Optional.empty()));
+        var isConnected = chat.receiveFailure().isEmpty();
+        return new LeaderResources.ChatStatus(chat.chat(), isConnected, backlog.entries(), backlog.oldest());
     }
 }

@@ -14,20 +14,20 @@ final class ForgeryMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ForgeryMonitor.class);
     private static final Duration QUIET = Duration.ofHours(1);
 
-    private final SqlAuditRecord journal;
+    private final SqlAuditRecord audit;
     private final Consumer<String> rooms;
     private final Clock clock;
     private Optional<Duration> lastReported = Optional.empty();
 
     /// - `rooms`: posts to all rooms
-    ForgeryMonitor(SqlAuditRecord journal, Consumer<String> rooms, Clock clock) {
-        this.journal = journal;
+    ForgeryMonitor(SqlAuditRecord audit, Consumer<String> rooms, Clock clock) {
+        this.audit = audit;
         this.rooms = rooms;
         this.clock = clock;
     }
 
     void checkDeliveries() {
-        journal.reportForgedMessages()
+        audit.reportForgedMessages()
                 .forEach(found -> reportForgery(
                         found,
                         "It counts as nobody's. See who can write the database; if it is one of our bots, give all of"
@@ -35,7 +35,7 @@ final class ForgeryMonitor {
     }
 
     void checkAuditRecord() {
-        journal.findForgedEvent()
+        audit.findForgedEvent()
                 .ifPresent(found -> reportForgery(
                         found,
                         "It counts for nothing, and nothing runs until it is taken out: `quorate record verify` names"

@@ -80,7 +80,7 @@ public final class LeadershipLoop {
         endTurn();
     }
 
-    /// Like `stopBot`, for a process that keeps running. Waits for a turn that is just starting, so nothing stays
+    /// Like `stop`, for a process that keeps running. Waits for a turn that is just starting, so nothing stays
     /// open.
     public void handOver() {
         synchronized (starting) {
@@ -94,16 +94,16 @@ public final class LeadershipLoop {
 
     /// The bot exits after the disk fails a write. Only a restart shows what the disk really holds.
     private void serveAlone(StoreSettings.Sqlite store) throws CannotListen, InterruptedException {
-        SqliteAuditRecord journal;
+        SqliteAuditRecord audit;
         // A reload waits for this, for its interrupt would leave the store half open.
         synchronized (starting) {
             if (over.get()) {
                 return;
             }
-            journal = SqliteAuditRecord.open(store.file());
-            startTurn(OpenStore.forSingleBot(store, journal), () -> {});
+            audit = SqliteAuditRecord.open(store.file());
+            startTurn(OpenStore.forSingleBot(store, audit), () -> {});
         }
-        LOG.error("the bot ends: {}", journal.awaitFailure());
+        LOG.error("the bot ends: {}", audit.awaitFailure());
     }
 
     private void startTurn(OpenStore store, Runnable whenQuiet) throws CannotListen {

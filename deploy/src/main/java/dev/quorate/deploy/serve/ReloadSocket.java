@@ -83,9 +83,8 @@ public final class ReloadSocket {
 
     /// Bots with different files may share a folder.
     private static String socketName(Path config) {
-        return "reload-"
-                + Fingerprint.sha256(config.toAbsolutePath().normalize().toString())
-                        .substring(0, 8) + ".sock";
+        var hash = Fingerprint.sha256(config.toAbsolutePath().normalize().toString());
+        return "reload-" + hash.substring(0, 8) + ".sock";
     }
 
     /// A bot works without the socket. `quorate reload` then fails, and SIGHUP still works.
@@ -142,9 +141,8 @@ public final class ReloadSocket {
         try (client) {
             if (client.read(ByteBuffer.allocate(1)) == 1) {
                 var causes = reload.get();
-                Channels.newOutputStream(client)
-                        .write((causes.isEmpty() ? RELOADED : String.join("\n", causes))
-                                .getBytes(StandardCharsets.UTF_8));
+                var answer = causes.isEmpty() ? RELOADED : String.join("\n", causes);
+                Channels.newOutputStream(client).write(answer.getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
             LOG.debug("nobody waited for the outcome of the reload", e);

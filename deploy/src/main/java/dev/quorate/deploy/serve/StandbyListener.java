@@ -29,9 +29,7 @@ final class StandbyListener implements AutoCloseable {
         consoles = configuration.chats().console().stream()
                 .map(console -> new StandbyConsole(configuration, console, store, leader, clock))
                 .toList();
-        var endpoints = new EndpointChooser(configuration.clusters().stream()
-                .map(cluster -> cluster.inventory())
-                .toList());
+        var endpoints = new EndpointChooser(configuration.inventories());
         var dependencies = new Dependencies(
                 store, configuration.people()::approvers, endpoints::chooseEndpoint, clock, configuration.page());
         services = new ChatConnectionFactory(configuration.chats().services(), dependencies).createForStandby();

@@ -22,7 +22,7 @@ final class SyslogSender implements AutoCloseable {
     private static final Duration LAST_LINES = Duration.ofSeconds(2);
     private static final int MOST_WAITING = 100;
 
-    private final InetSocketAddress at;
+    private final String server;
     private final LoggerContext context = new LoggerContext();
     private final SyslogAppender appender;
     private final ThreadPoolExecutor lines = new ThreadPoolExecutor(
@@ -40,7 +40,7 @@ final class SyslogSender implements AutoCloseable {
     /// The appender looks the host up when it starts.
     SyslogSender(InetSocketAddress at, SyslogAppender appender) {
         this.appender = appender;
-        this.at = at;
+        this.server = at.getHostString() + ":" + at.getPort();
         appender.setContext(context);
         appender.setSyslogHost(at.getHostString());
         appender.setPort(at.getPort());
@@ -52,7 +52,7 @@ final class SyslogSender implements AutoCloseable {
         try {
             lines.execute(() -> sendNow(line));
         } catch (RejectedExecutionException e) {
-            LOG.warn("syslog at {}:{} does not get this line: {}", at.getHostString(), at.getPort(), line, e);
+            LOG.warn("syslog at {} does not get this line: {}", server, line, e);
         }
     }
 
@@ -66,12 +66,8 @@ final class SyslogSender implements AutoCloseable {
         context.getStatusManager().getCopyOfStatusList().stream()
                 .filter(status -> status.getEffectiveLevel() >= Status.WARN)
                 .findFirst()
-                .ifPresent(status -> LOG.warn(
-                        "syslog at {}:{} may not have this line: {} ({})",
-                        at.getHostString(),
-                        at.getPort(),
-                        line,
-                        status.getMessage()));
+                .ifPresent(status ->
+                        LOG.warn("syslog at {} may not have this line: {} ({})", server, line, status.getMessage()));
     }
 
     @Override
@@ -79,7 +75,7 @@ final class SyslogSender implements AutoCloseable {
         lines.shutdown();
         try {
             if (!lines.awaitTermination(LAST_LINES.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("syslog at {}:{} does not have the last lines", at.getHostString(), at.getPort());
+                LOG.warn("syslog at {} does not have the last lines", server);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

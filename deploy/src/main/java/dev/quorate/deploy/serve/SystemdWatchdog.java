@@ -32,12 +32,11 @@ public final class SystemdWatchdog {
     public static Optional<SystemdWatchdog> of(Map<String, String> environment, ProcessHealth processHealth) {
         var socket = environment.getOrDefault("NOTIFY_SOCKET", "");
         var micros = environment.getOrDefault("WATCHDOG_USEC", "");
-        return socket.isEmpty() || !micros.matches("[1-9][0-9]{0,17}")
-                ? Optional.empty()
-                : Optional.of(new SystemdWatchdog(
-                        new SystemdNotifySocket(socket),
-                        Duration.of(Long.parseLong(micros), ChronoUnit.MICROS),
-                        processHealth));
+        if (socket.isEmpty() || !micros.matches("[1-9][0-9]{0,17}")) {
+            return Optional.empty();
+        }
+        var limit = Duration.of(Long.parseLong(micros), ChronoUnit.MICROS);
+        return Optional.of(new SystemdWatchdog(new SystemdNotifySocket(socket), limit, processHealth));
     }
 
     /// Uses a platform thread, because virtual ones wait while a start keeps all processors busy.

@@ -34,9 +34,8 @@ record AccessGrantScript(
         var targets = new LinkedHashMap<SshRoute, Set<String>>();
         for (var host : hosts) {
             for (var hop : Stream.concat(host.jumps().stream(), Stream.of(host)).toList()) {
-                hop.jump()
-                        .ifPresent(jump -> targets.computeIfAbsent(jump, _ -> new TreeSet<>())
-                                .add(hop.hostAndPort()));
+                var forwarded = hop.jump().map(jump -> targets.computeIfAbsent(jump, _ -> new TreeSet<>()));
+                forwarded.ifPresent(places -> places.add(hop.hostAndPort()));
             }
             host.jump()
                     .filter(_ -> tunnel.equals(Optional.of(SshTunnel.ExitPoint.JUMP)))

@@ -109,11 +109,9 @@ public final class ClusterDiscovery {
                 }
                 switch (view) {
                     case EndpointView.Answered one -> {
-                        return new FoundCluster(
-                                chooseEndpoints(one, urls, access),
-                                one.status().clusterId(),
-                                one.status().version(),
-                                access);
+                        var status = one.status();
+                        var endpoints = chooseEndpoints(one, urls, access);
+                        return new FoundCluster(endpoints, status.clusterId(), status.version(), access);
                     }
                     case EndpointView.Silent silent -> {
                         failures.add(silent);
@@ -154,13 +152,12 @@ public final class ClusterDiscovery {
     }
 
     private static String explainFailure(List<EndpointView.Silent> failures, boolean secure) {
+        var lastOfTls = failures.reversed().stream().filter(one -> one.kind() == EndpointView.Silence.TLS);
         var telling = failures.stream()
                 .filter(ClusterDiscovery::isDenied)
                 .findFirst()
                 .or(() -> failures.stream().filter(ClusterDiscovery::wasBotLate).findFirst())
-                .or(() -> failures.reversed().stream()
-                        .filter(one -> one.kind() == EndpointView.Silence.TLS)
-                        .findFirst())
+                .or(lastOfTls::findFirst)
                 .orElse(failures.getFirst());
         var why = telling.kind() == EndpointView.Silence.TLS && !secure ? "it speaks TLS" : telling.why();
         return telling.endpoint() + ": " + why + "; "
@@ -241,15 +238,11 @@ public final class ClusterDiscovery {
 
     /// With certificates, plain HTTP is tried only if the user typed that scheme.
     private List<Url> candidateUrls(boolean secure, AnsibleInventory inventory) throws SetupException {
+        var typed = connectionOptions.endpoints().or(() -> readVariable("ENDPOINTS"));
         var words = connectionOptions.endpoints().isEmpty()
                         && connectionOptions.inventory().isPresent()
                 ? new InventoryImport(inventory, dialog).listEndpoints()
-                : List.of(connectionOptions
-                        .endpoints()
-                        .or(() -> readVariable("ENDPOINTS"))
-                        .orElse("127.0.0.1")
-                        .strip()
-                        .split("[,\\s]+", 0));
+                : List.of(typed.orElse("127.0.0.1").strip().split("[,\\s]+", 0));
         if (words.isEmpty() || words.size() > MOST_ENDPOINTS) {
             throw new SetupException("name 1 to " + MOST_ENDPOINTS + " endpoints; one is enough");
         }
@@ -257,11 +250,10 @@ public final class ClusterDiscovery {
         for (var word : words) {
             var place = word.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
             for (var scheme : secure ? List.of("https://") : List.of("http://", "https://")) {
-                urls.add(Url.parse((place.contains("://") ? "" : scheme)
-                                + place
-                                + (place.matches(".*:\\d+") ? "" : ":2379"))
-                        .orElseThrow(
-                                () -> new SetupException(word + " is not an endpoint. Write it like 10.0.1.1:2379.")));
+                var url = Url.parse(
+                        (place.contains("://") ? "" : scheme) + place + (place.matches(".*:\\d+") ? "" : ":2379"));
+                urls.add(url.orElseThrow(
+                        () -> new SetupException(word + " is not an endpoint. Write it like 10.0.1.1:2379.")));
             }
         }
         return List.copyOf(urls);
@@ -280,14 +272,7 @@ public final class ClusterDiscovery {
 
     /// A control plane whose etcd runs elsewhere has only the API server's certificate, the last of `ofKubeadm`.
     private Optional<Path> findFile(Optional<Path> typed, String variable, String... ofKubeadm) throws SetupException {
-        var file = typed.or(() -> connectionOptions
-                        .certificates()
-                        .map(folder -> Files.isDirectory(folder.resolve("etcd")) ? folder.resolve("etcd") : folder)
-                        .map(folder -> Stream.of(ofKubeadm)
-                                .map(folder::resolve)
-                                .filter(Files::exists)
-                                .findFirst()
-                                .orElse(folder.resolve(ofKubeadm[0]))))
+        var file = typed.or(() -> connectionOptions.certificates().map(folder -> chooseKubeadmFile(folder, ofKubeadm)))
                 .or(() -> readVariable(variable).map(Path::of));
         if (file.isPresent() && !(Files.isRegularFile(file.get()) && Files.isReadable(file.get()))) {
             throw new SetupException(
@@ -296,12 +281,15 @@ public final class ClusterDiscovery {
         return file.map(Path::toAbsolutePath);
     }
 
+    private static Path chooseKubeadmFile(Path certificates, String... names) {
+        var folder = Files.isDirectory(certificates.resolve("etcd")) ? certificates.resolve("etcd") : certificates;
+        var existing = Stream.of(names).map(folder::resolve).filter(Files::exists);
+        return existing.findFirst().orElse(folder.resolve(names[0]));
+    }
+
     private Optional<EtcdAccess.Login> findLogin() throws SetupException {
-        var user = connectionOptions
-                .user()
-                .or(() -> readVariable("USER"))
-                .orElse("")
-                .split(":", 2);
+        var named = connectionOptions.user().or(() -> readVariable("USER"));
+        var user = named.orElse("").split(":", 2);
         if (user[0].isEmpty()) {
             return Optional.empty();
         }

@@ -56,19 +56,18 @@ final class HostKeyPinner {
     }
 
     private void confirm(String role, SshRoute route, Optional<OpenSsh.HostKey> key) {
+        var through = route.jump().map(jump -> ", through " + jump.address()).orElse("");
+        var whyNoKey = route.jump()
+                .map(jump -> "it shows no key. Does `ssh " + jump.login().name() + "` work without asking?")
+                .orElse("ssh-keyscan gets no key");
         dialog.say("  " + role + route.login().user() + "@" + route.address() + ", port "
-                + route.login().port()
-                + route.jump().map(jump -> ", through " + jump.address()).orElse("") + ": "
-                + key.map(OpenSsh.HostKey::fingerprint)
-                        .orElse(route.jump()
-                                .map(jump -> "it shows no key. Does `ssh "
-                                        + jump.login().name() + "` work without asking?")
-                                .orElse("ssh-keyscan gets no key")));
-        lines.put(
-                route.knownHostsName(),
-                key.filter(shown -> trusted.map(list ->
-                                        List.of(list.split("[,\\s]+", -1)).contains(shown.fingerprint()))
-                                .orElseGet(() -> dialog.confirm("  Does this fingerprint match the one on the host?")))
-                        .map(OpenSsh.HostKey::line));
+                + route.login().port() + through + ": "
+                + key.map(OpenSsh.HostKey::fingerprint).orElse(whyNoKey));
+        lines.put(route.knownHostsName(), key.filter(this::isConfirmed).map(OpenSsh.HostKey::line));
+    }
+
+    private boolean isConfirmed(OpenSsh.HostKey key) {
+        return trusted.map(list -> List.of(list.split("[,\\s]+", -1)).contains(key.fingerprint()))
+                .orElseGet(() -> dialog.confirm("  Does this fingerprint match the one on the host?"));
     }
 }

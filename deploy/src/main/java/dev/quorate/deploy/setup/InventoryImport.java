@@ -57,11 +57,10 @@ final class InventoryImport {
     OpenSsh.Login findLogin(OpenSsh ssh, Address member, Optional<String> user)
             throws SetupException, InterruptedException {
         try {
-            var host = inventory.findHost(member);
-            return host.isPresent()
-                    ? ssh.resolveLogin(
-                            member, user, host.get().sshName(), host.get().sshOptions(user.isEmpty(), this::sayOnce))
-                    : ssh.resolveLogin(member, user, member, sharedSshOptions(member, user.isEmpty()));
+            var host = inventory.findHost(member).orElse(null);
+            return host == null
+                    ? ssh.resolveLogin(member, user, member, sharedSshOptions(member, user.isEmpty()))
+                    : ssh.resolveLogin(member, user, host.sshName(), host.sshOptions(user.isEmpty(), this::sayOnce));
         } catch (InventoryException e) {
             throw new SetupException(e.line());
         }

@@ -66,11 +66,8 @@ final class LocalEtcd {
     }
 
     private static Optional<String> findValue(String words, String setting) {
-        return Pattern.compile("(?i)\\x00(?:--?|ETCD_)" + setting + "[=\\x00]([^\\x00]+)")
-                .matcher(words)
-                .results()
-                .findFirst()
-                .map(found -> found.group(1));
+        var pattern = Pattern.compile("(?i)\\x00(?:--?|ETCD_)" + setting + "[=\\x00]([^\\x00]+)");
+        return pattern.matcher(words).results().findFirst().map(found -> found.group(1));
     }
 
     private static String readProcFile(ProcessHandle process, String file) {

@@ -31,8 +31,8 @@ record OpenSsh(Map<String, String> environment) {
 
     Login resolveLogin(Address host, Optional<String> user, Address called, List<String> options)
             throws InterruptedException {
-        return resolveLoginAs(
-                host, findAlias(called, readConfig(called.value(), options)).orElse(called.value()), user, options);
+        var alias = findAlias(called, readConfig(called.value(), options));
+        return resolveLoginAs(host, alias.orElse(called.value()), user, options);
     }
 
     Login resolveLoginAs(Address host, String name, Optional<String> user, List<String> options)
@@ -71,20 +71,13 @@ record OpenSsh(Map<String, String> environment) {
         // Only root can use runuser, and an inner command already runs as the person.
         var inner = ssh.getFirst().equals("ssh") ? ssh : List.of("ssh");
         var login = from.login();
-        return Stream.of(
-                        ssh,
-                        List.of(
-                                proxyOption(inner, from),
-                                "-oBatchMode=yes",
-                                "-oConnectTimeout=5",
-                                "-oControlMaster=no",
-                                "-oUser=" + login.user()),
-                        login.options().stream()
-                                .filter(option -> !isProxy(option))
-                                .toList(),
-                        List.of("-W", place, login.name()))
-                .flatMap(List::stream)
-                .toList();
+        var command = new ArrayList<>(ssh);
+        command.add(proxyOption(inner, from));
+        command.addAll(
+                List.of("-oBatchMode=yes", "-oConnectTimeout=5", "-oControlMaster=no", "-oUser=" + login.user()));
+        login.options().stream().filter(option -> !isProxy(option)).forEach(command::add);
+        command.addAll(List.of("-W", place, login.name()));
+        return command;
     }
 
     static boolean isProxy(String option) {
@@ -162,17 +155,10 @@ record OpenSsh(Map<String, String> environment) {
 
     /// Scans one key type at a time, because sshd counts each connection without a login against our address.
     private static List<String> scanKeys(SshRoute route) throws InterruptedException {
+        var host = route.address().value();
         var port = Integer.toString(route.login().port());
         for (var kinds : List.of("ed25519", "ecdsa,rsa")) {
-            var lines = run(
-                    "ssh-keyscan",
-                    "-T",
-                    "3",
-                    "-t",
-                    kinds,
-                    "-p",
-                    port,
-                    route.address().value());
+            var lines = run("ssh-keyscan", "-T", "3", "-t", kinds, "-p", port, host);
             if (lines.stream().anyMatch(OpenSsh::isKey)) {
                 return lines;
             }
@@ -204,11 +190,9 @@ record OpenSsh(Map<String, String> environment) {
 
     private static String fingerprint(String key) {
         try {
-            return "SHA256:"
-                    + Base64.getEncoder()
-                            .withoutPadding()
-                            .encodeToString(MessageDigest.getInstance("SHA-256")
-                                    .digest(Base64.getDecoder().decode(key)));
+            var hash = MessageDigest.getInstance("SHA-256")
+                    .digest(Base64.getDecoder().decode(key));
+            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }
@@ -217,24 +201,13 @@ record OpenSsh(Map<String, String> environment) {
     /// Generates and returns the private and the public key.
     List<String> generateKeyPair() throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("quorate-key-");
-        var files = List.of(folder.resolve("key"), folder.resolve("key.pub"), folder);
+        var key = folder.resolve("key");
+        var publicKey = folder.resolve("key.pub");
         try {
-            run(
-                    "ssh-keygen",
-                    "-q",
-                    "-t",
-                    "ed25519",
-                    "-N",
-                    "",
-                    "-C",
-                    "quorate",
-                    "-f",
-                    files.getFirst().toString());
-            return List.of(
-                    Files.readString(files.get(0)),
-                    Files.readString(files.get(1)).strip());
+            run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "quorate", "-f", key.toString());
+            return List.of(Files.readString(key), Files.readString(publicKey).strip());
         } finally {
-            for (var file : files) {
+            for (var file : List.of(key, publicKey, folder)) {
                 Files.deleteIfExists(file);
             }
         }

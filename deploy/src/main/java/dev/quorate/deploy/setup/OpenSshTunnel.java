@@ -152,14 +152,12 @@ final class OpenSshTunnel implements SshTunnelPort {
                 throw new SshTunnelPort.Closed(
                         "sshd on the way through " + host + " forbids forwarding (AllowTcpForwarding, PermitOpen)");
             }
-            throw new SshTunnelPort.Closed("`ssh " + host + "` fails: "
-                    + complaint
-                            .lines()
-                            .filter(line ->
-                                    !line.matches("(?i)\\s*|.*(kex_exchange|closed by UNKNOWN|stdio forwarding).*"))
-                            .reduce((_, last) -> last)
-                            .map(line -> line.strip().replaceFirst("\\.$", ""))
-                            .orElse("it gives no reason"));
+            var reason = complaint
+                    .lines()
+                    .filter(line -> !line.matches("(?i)\\s*|.*(kex_exchange|closed by UNKNOWN|stdio forwarding).*"))
+                    .reduce((_, last) -> last)
+                    .map(line -> line.strip().replaceFirst("\\.$", ""));
+            throw new SshTunnelPort.Closed("`ssh " + host + "` fails: " + reason.orElse("it gives no reason"));
         }
 
         @Override

@@ -168,12 +168,8 @@ public final class SetupWizard {
     private void writeCluster(ClusterDiscovery.FoundCluster found) throws IOException, SetupException {
         writeKey("clusters:", "One key for each cluster.");
         writeKey("  \"" + choices.name().orElse("main") + "\":", "The name that people type.");
-        writeKey(
-                "    endpoints: "
-                        + found.endpoints().stream()
-                                .map(url -> "\"" + url + "\"")
-                                .toList(),
-                "All members. Quorate connects to no other address.");
+        var endpoints = found.endpoints().stream().map(url -> "\"" + url + "\"").toList();
+        writeKey("    endpoints: " + endpoints, "All members. Quorate connects to no other address.");
         writeKey(
                 "    cluster-id: \"" + found.id().hex() + "\"",
                 "Quorate refuses to plan for any other cluster. A restore changes the id.");
@@ -190,19 +186,17 @@ public final class SetupWizard {
                 copyTlsFile("key", tls.client().get().key());
             }
         }
-        found.access()
-                .login()
-                .ifPresent(login -> writeKey(
-                        "    auth: {username: " + new TextNode(login.user()) + ", password-file: "
-                                + files.addSecret(
-                                        "etcd-password", login.password().get()) + "}",
-                        "A user of etcd with the role root."));
+        found.access().login().ifPresent(login -> {
+            var passwordFile = files.addSecret("etcd-password", login.password().get());
+            writeKey(
+                    "    auth: {username: " + new TextNode(login.user()) + ", password-file: " + passwordFile + "}",
+                    "A user of etcd with the role root.");
+        });
     }
 
     private void copyTlsFile(String key, Path from) throws IOException {
-        writeKey(
-                "      " + key + ": " + files.addSecret("etcd-" + key + ".pem", Files.readString(from)),
-                "A copy of " + from + ".");
+        var copy = files.addSecret("etcd-" + key + ".pem", Files.readString(from));
+        writeKey("      " + key + ": " + copy, "A copy of " + from + ".");
     }
 
     private Optional<String> setUpSsh(ClusterDiscovery.FoundCluster found, SshRouteFinder routes)
@@ -223,13 +217,13 @@ public final class SetupWizard {
             continueWithoutSsh(found);
             return Optional.empty();
         }
-        hosts.stream()
-                .filter(host -> !pinned.contains(host))
-                .forEach(host -> dialog.say(host.address()
-                        + (host.jump().isPresent() ? " or its jump host" : "")
-                        + " is not pinned, so I cannot repair it. To add it later, verify its"
-                        + " fingerprint. Then add its `ssh-keyscan` line to known_hosts, and give the"
-                        + " bot a login there."));
+        for (var host : hosts) {
+            if (!pinned.contains(host)) {
+                dialog.say(host.address() + (host.jump().isPresent() ? " or its jump host" : "")
+                        + " is not pinned, so I cannot repair it. To add it later, verify its fingerprint. Then add"
+                        + " its `ssh-keyscan` line to known_hosts, and give the bot a login there.");
+            }
+        }
         var pair = ssh.generateKeyPair();
         writeLogins(
                 hosts,
@@ -283,10 +277,9 @@ public final class SetupWizard {
         }
         tunnel.ifPresent(
                 exitPoint -> writeKey("      tunnel: " + exitPoint.configValue(), "etcd's API goes through SSH too."));
+        var overrides = hosts.stream().flatMap(host -> formatOverrides(host, usual).stream());
         writeKey(
-                hosts.stream()
-                        .flatMap(host -> formatOverrides(host, usual).stream())
-                        .collect(Collectors.joining(", ", "    hosts: {", "}")),
+                overrides.collect(Collectors.joining(", ", "    hosts: {", "}")),
                 "Hosts with another login, and spare ones that may join.");
     }
 
@@ -306,12 +299,9 @@ public final class SetupWizard {
     }
 
     private static String formatJumps(SshRoute host) {
-        return host.jump().isEmpty()
-                ? "none"
-                : host.jumps().stream()
-                        .map(jump -> "\"" + AccessGrantScript.ON_JUMP_HOSTS + "@" + jump.hostAndPort() + "\"")
-                        .toList()
-                        .toString();
+        var jumps = host.jumps().stream()
+                .map(jump -> "\"" + AccessGrantScript.ON_JUMP_HOSTS + "@" + jump.hostAndPort() + "\"");
+        return host.jump().isEmpty() ? "none" : jumps.toList().toString();
     }
 
     private void writeKey(String line, String comment) {

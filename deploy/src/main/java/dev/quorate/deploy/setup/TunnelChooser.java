@@ -22,10 +22,8 @@ final class TunnelChooser {
             throws SetupException, InterruptedException {
         var ends = List.of(SshTunnel.ExitPoint.values());
         if (choices.tunnel().isPresent()) {
-            ends = ends.stream()
-                    .filter(exitPoint ->
-                            exitPoint.configValue().equals(choices.tunnel().get()))
-                    .toList();
+            var wanted = choices.tunnel().get();
+            ends = ends.stream().filter(end -> end.configValue().equals(wanted)).toList();
         } else if (choices.noSsh()
                 || routes.findRoute(urls.getFirst().address()).jump().isEmpty()
                 || isAnyPortOpen(urls)) {

@@ -80,11 +80,10 @@ public final class LeaderElection implements AutoCloseable {
 
     /// Tries once to lead, and returns the term on success. The lease is then renewed until it is lost.
     public Optional<Term> tryToLead() {
-        return tryAcquireLease().map(journal -> {
-            LOG.info(
-                    "this bot leads from now on, with epoch {}", journal.lease().epoch());
-            var beats = Thread.ofVirtual().name("lease").start(() -> keepRenewingLease(journal));
-            return new Term(OpenStore.forLeader(store, journal), journal, beats);
+        return tryAcquireLease().map(audit -> {
+            LOG.info("this bot leads from now on, with epoch {}", audit.lease().epoch());
+            var beats = Thread.ofVirtual().name("lease").start(() -> keepRenewingLease(audit));
+            return new Term(OpenStore.forLeader(store, audit), audit, beats);
         });
     }
 
@@ -142,13 +141,10 @@ public final class LeaderElection implements AutoCloseable {
                 unreleased.get().journal().releaseLease();
                 unreleased = Optional.empty();
             }
-            var journal = leaseCandidate.tryLead();
+            var audit = leaseCandidate.tryLead();
             isStoreAway = false;
-            logIfChanged(leaseCandidate
-                    .leader()
-                    .map(name -> "standing by: " + name + " leads")
-                    .orElse("nobody leads"));
-            return journal;
+            logIfChanged(leader().map(name -> "standing by: " + name + " leads").orElse("nobody leads"));
+            return audit;
         } catch (StoreException e) {
             isStoreAway = true;
             logIfChanged("standing by: " + e.getMessage());
@@ -164,8 +160,8 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    private void keepRenewingLease(PostgresqlAuditRecord journal) {
-        var lease = journal.lease();
+    private void keepRenewingLease(PostgresqlAuditRecord audit) {
+        var lease = audit.lease();
         try {
             while (lease.isHeld()) {
                 try {

@@ -25,13 +25,13 @@ public final class StoreRollback {
     ///
     /// - `remembered`: the last event that this process wrote
     public static Optional<String> findEvidence(
-            SqlAuditRecord journal, RecordBookmark bookmark, Optional<AuditCheckpoint> remembered) {
-        var restored = journal.backedUpAt().map(at -> "It is a backup from " + Utc.day(at) + ".");
+            SqlAuditRecord audit, RecordBookmark bookmark, Optional<AuditCheckpoint> remembered) {
+        var restored = audit.backedUpAt().map(at -> "It is a backup from " + Utc.day(at) + ".");
         var missing = Stream.concat(remembered.stream(), bookmark.read().stream())
-                .filter(last -> !journal.contains(last))
+                .filter(last -> !audit.contains(last))
                 .findFirst()
                 // Another bot may have dealt with the loss since this one last led.
-                .filter(_ -> journal.acceptedAt().filter(bookmark::isOlderThan).isEmpty())
+                .filter(_ -> audit.acceptedAt().filter(bookmark::isOlderThan).isEmpty())
                 .map(last -> "It lacks event " + last.position() + ", which was written from this machine.");
         return Stream.concat(restored.stream(), missing.stream()).reduce((one, other) -> one + " " + other);
     }

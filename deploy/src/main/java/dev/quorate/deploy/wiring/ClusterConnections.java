@@ -45,7 +45,7 @@ public final class ClusterConnections implements AutoCloseable {
             return connectedClusters;
         }
         var names = connectedClusters.stream()
-                .map(watch -> watch.inventory().name().value())
+                .map(connected -> connected.inventory().name().value())
                 .toList();
         var name = wanted.filter(names::contains)
                 .or(() -> names.stream().filter(wanted.get()::equalsIgnoreCase).findFirst())

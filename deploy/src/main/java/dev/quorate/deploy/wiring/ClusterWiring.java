@@ -81,12 +81,10 @@ public record ClusterWiring(
     }
 
     private static EtcdAccess.Tls toTls(Tls tls) {
-        return new EtcdAccess.Tls(
-                tls.ca(),
-                tls.client()
-                        .map(clientCertificate -> new EtcdAccess.ClientCertificate(
-                                clientCertificate.cert(),
-                                clientCertificate.key().path())));
+        var client = tls.client()
+                .map(own ->
+                        new EtcdAccess.ClientCertificate(own.cert(), own.key().path()));
+        return new EtcdAccess.Tls(tls.ca(), client);
     }
 
     private EtcdAccess.Login toLogin(EtcdLogin login) {

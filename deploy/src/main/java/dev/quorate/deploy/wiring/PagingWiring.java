@@ -27,9 +27,9 @@ public final class PagingWiring implements AutoCloseable {
         if (settings.alertmanagers().isPresent()) {
             var all = settings.alertmanagers().get();
             var client = createClient(all.caFile());
-            all.urls()
-                    .forEach(url -> alertmanagers.add(
-                            new AlertmanagerClient(client, url, authorizationHeader(all), all.labels())));
+            for (var url : all.urls()) {
+                alertmanagers.add(new AlertmanagerClient(client, url, authorizationHeader(all), all.labels()));
+            }
         }
         heartbeat = settings.heartbeat().isEmpty()
                 ? Optional.empty()
@@ -52,10 +52,12 @@ public final class PagingWiring implements AutoCloseable {
     private static Optional<SecretSource> authorizationHeader(PagingSettings.Alertmanagers settings) {
         return settings.secret()
                 .map(file -> () -> file.readAs(secret -> settings.username()
-                        .map(name -> "Basic "
-                                + Base64.getEncoder()
-                                        .encodeToString((name + ":" + secret).getBytes(StandardCharsets.UTF_8)))
+                        .map(name -> "Basic " + toBase64(name + ":" + secret))
                         .orElse("Bearer " + secret)));
+    }
+
+    private static String toBase64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     public List<AlertmanagerClient> alertmanagers() {

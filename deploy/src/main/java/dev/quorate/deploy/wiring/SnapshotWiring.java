@@ -24,6 +24,7 @@ import dev.quorate.snapshot.S3FileStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /// Makes the ports for one cluster's snapshots, without using them. `store` is the bot's own folder.
@@ -49,14 +50,10 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
     }
 
     public EtcdPrograms etcdPrograms() {
-        return new EtcdPrograms(cluster.snapshots()
-                .map(SnapshotSettings::programs)
-                .filter(folders -> !folders.isEmpty())
-                .orElseGet(() -> Arrays.stream(
-                                System.getenv().getOrDefault("PATH", "").split(":", -1))
-                        .filter(folder -> folder.startsWith("/"))
-                        .map(Path::of)
-                        .toList()));
+        var configured = cluster.snapshots().map(SnapshotSettings::programs).orElse(List.of());
+        var onPath = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
+                .filter(folder -> folder.startsWith("/"));
+        return new EtcdPrograms(configured.isEmpty() ? onPath.map(Path::of).toList() : configured);
     }
 
     public Optional<EncryptedStorage> createOffSiteStorage() throws IOException {
@@ -76,20 +73,19 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
         var name = cluster.inventory().name().value();
         return switch (target) {
             case SnapshotSettings.Folder(var path) -> new FolderFileStorage(path, name);
-            case SnapshotSettings.S3 s3 ->
-                new S3FileStorage(
-                        new S3Bucket(
-                                s3.server(),
-                                s3.bucket(),
-                                s3.prefix(),
-                                s3.region(),
-                                new S3Credentials(() -> credentialSource(s3)),
-                                () -> Network.of(
-                                        System.getenv(),
-                                        s3.caFile().or(() -> new AwsEnvironment(System.getenv()).caBundle())),
-                                clock),
-                        name);
+            case SnapshotSettings.S3 s3 -> new S3FileStorage(createBucket(s3), name);
         };
+    }
+
+    private S3Bucket createBucket(SnapshotSettings.S3 s3) {
+        return new S3Bucket(
+                s3.server(),
+                s3.bucket(),
+                s3.prefix(),
+                s3.region(),
+                new S3Credentials(() -> credentialSource(s3)),
+                () -> Network.of(System.getenv(), s3.caFile().or(() -> new AwsEnvironment(System.getenv()).caBundle())),
+                clock);
     }
 
     private static CredentialSource credentialSource(SnapshotSettings.S3 s3) throws IOException {

@@ -11,7 +11,7 @@ public final class CaFileSetting {
     private CaFileSetting() {}
 
     public static Optional<Path> read(YamlSection section) {
-        return section.read(KEY, field -> Optional.of(requireCertificates(field)), Optional.empty());
+        return section.readOptional(KEY, CaFileSetting::requireCertificates);
     }
 
     private static Path requireCertificates(YamlField field) {

@@ -19,21 +19,18 @@ public final class YamlDefaults {
             return entries;
         }
         var keys = new LinkedHashMap<String, YamlNode.MappingEntry>();
-        written.keys()
-                .forEach((name, at) ->
-                        keys.put(name, new YamlNode.MappingEntry(at.line(), merge(at.value(), defaults.node()))));
-        return new YamlField(
-                entries.file(),
-                entries.keyPath(),
-                entries.line(),
-                new YamlNode.Mapping(written.line(), keys),
-                entries.mistakes(),
-                false);
+        written.keys().forEach((name, at) -> keys.put(name, merge(at, defaults.node())));
+        var merged = new YamlNode.Mapping(written.line(), keys);
+        return new YamlField(entries.file(), entries.keyPath(), entries.line(), merged, entries.mistakes(), false);
     }
 
     /// Removes the key path from an error about an inherited value, so that one wrong default is reported only once.
     public static String stripInheritedPath(String complaint) {
         return INHERITED_PATH.matcher(complaint).replaceFirst("");
+    }
+
+    private static YamlNode.MappingEntry merge(YamlNode.MappingEntry own, YamlNode standard) {
+        return new YamlNode.MappingEntry(own.line(), merge(own.value(), standard));
     }
 
     private static YamlNode merge(YamlNode own, YamlNode standard) {
@@ -50,19 +47,16 @@ public final class YamlDefaults {
 
     private static YamlNode merge(YamlNode.Mapping own, YamlNode.Mapping defaults) {
         var keys = new LinkedHashMap<>(own.keys());
-        defaults.keys()
-                .forEach((key, standard) -> own.keys().keySet().stream()
-                        .filter(key::equalsIgnoreCase)
-                        .findFirst()
-                        .ifPresentOrElse(
-                                written -> keys.computeIfPresent(
-                                        written,
-                                        (_, at) -> isNone(at.value())
-                                                ? null
-                                                : new YamlNode.MappingEntry(
-                                                        at.line(), merge(at.value(), standard.value()))),
-                                () -> keys.put(
-                                        key, new YamlNode.MappingEntry(standard.line(), standard.value(), true))));
+        defaults.keys().forEach((key, standard) -> {
+            var written =
+                    own.keys().keySet().stream().filter(key::equalsIgnoreCase).findFirst();
+            if (written.isPresent()) {
+                keys.computeIfPresent(
+                        written.get(), (_, at) -> isNone(at.value()) ? null : merge(at, standard.value()));
+            } else {
+                keys.put(key, new YamlNode.MappingEntry(standard.line(), standard.value(), true));
+            }
+        });
         return new YamlNode.Mapping(own.line(), keys);
     }
 

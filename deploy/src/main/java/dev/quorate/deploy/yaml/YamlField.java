@@ -30,13 +30,8 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
 
     /// The whole of a YAML text.
     public static YamlField root(Path file, String text, ConfigErrors configErrors) {
-        return new YamlField(
-                file,
-                "",
-                1,
-                ConfigYamlParser.parse(file.toString(), PasteDamage.withoutByteOrderMark(text)),
-                configErrors,
-                false);
+        var node = ConfigYamlParser.parse(file.toString(), PasteDamage.withoutByteOrderMark(text));
+        return new YamlField(file, "", 1, node, configErrors, false);
     }
 
     /// `what` ends in what to write instead.
@@ -97,13 +92,8 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
     }
 
     private YamlField childField(String key, YamlNode.MappingEntry at) {
-        return new YamlField(
-                file,
-                keyPath.isEmpty() ? key : keyPath + "." + key,
-                at.line(),
-                at.value(),
-                mistakes,
-                inherited || at.inherited());
+        var childPath = keyPath.isEmpty() ? key : keyPath + "." + key;
+        return new YamlField(file, childPath, at.line(), at.value(), mistakes, inherited || at.inherited());
     }
 
     /// Returns the items of a list that must not be empty.

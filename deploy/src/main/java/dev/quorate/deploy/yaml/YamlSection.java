@@ -19,6 +19,11 @@ public record YamlSection(YamlField self, SequencedMap<String, YamlField> values
                 .orElse(standard);
     }
 
+    /// Like `read`, for a key without a default.
+    public <T> Optional<T> readOptional(String key, Function<YamlField, T> reader) {
+        return read(key, field -> Optional.of(reader.apply(field)), Optional.empty());
+    }
+
     /// Returns the value, or throws an error with an example of it.
     public YamlField require(String key, String example) {
         return find(key)

@@ -171,7 +171,7 @@ final class ClusterDiagnosisCheckTest {
     /// Returns the codes of each warning's findings, or its text if it has none.
     private List<String> warnings() throws InterruptedException {
         return complaints(cluster.inventory(List.of())).stream()
-                .filter(line -> !line.isFailure() && !line.what().startsWith("drill of"))
+                .filter(line -> !line.isFailure() && !line.what().startsWith("preflight of"))
                 .map(line -> line.causes().isEmpty()
                         ? line.what()
                         : line.causes().getFirst().code().id())

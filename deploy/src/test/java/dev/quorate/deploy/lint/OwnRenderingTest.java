@@ -8,6 +8,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
@@ -45,10 +46,13 @@ final class OwnRenderingTest {
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
     private final ConnectedCluster connected =
             new ConnectedCluster(cluster.inventory(List.of("console:ops")), cluster, cluster);
-    private final EndpointObserver look = new EndpointObserver(clock, Duration.ofSeconds(5));
+
+    private ClusterState observe() throws InterruptedException {
+        return connected.testEndpoints(clock, Duration.ofSeconds(5));
+    }
 
     private HostFileRenderer.Result answer() throws InterruptedException {
-        return HostFileRenderer.render(look.observe(connected), Optional.empty(), NODE4);
+        return HostFileRenderer.render(observe(), Optional.empty(), NODE4);
     }
 
     private RenderedHostFiles rendering() throws InterruptedException {
@@ -92,7 +96,7 @@ final class OwnRenderingTest {
     }
 
     private List<Member> members() throws InterruptedException {
-        return ((ClusterHealth.Clear) look.observe(connected).health()).members();
+        return ((ClusterHealth.Clear) observe().health()).members();
     }
 
     @Test
@@ -236,7 +240,9 @@ final class OwnRenderingTest {
     }
 
     private Folder live() throws InterruptedException {
-        return new Folder(temporary, look.observeAll(List.of(connected)));
+        return new Folder(
+                temporary,
+                List.of(new LiveCluster(connected.inventory(), observe().health())));
     }
 
     private void add(String address) {

@@ -3,6 +3,7 @@ package dev.quorate.deploy.cli.io;
 import dev.quorate.deploy.setup.SetupWizard;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -35,6 +36,11 @@ public record Usage(
 
     public static Usage of(String name, String description, Command.Factory factory) {
         return new Usage(name, description, factory, List.of(), List.of(), List.of(), List.of());
+    }
+
+    /// For a command that needs no clock.
+    public static Usage of(String name, String description, BiFunction<Arguments, CommandOutput, Command> factory) {
+        return of(name, description, (given, _, output) -> factory.apply(given, output));
     }
 
     /// A command that only holds others, as `record` does. It shows the first example of each.
