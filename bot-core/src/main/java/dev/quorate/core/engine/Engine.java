@@ -108,10 +108,6 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile SnapshotProvider snapshots = SnapshotProvider.NONE;
 
-    public Engine(EngineParts parts) {
-        this(parts, WatchSettings.OFF);
-    }
-
     public Engine(EngineParts parts, WatchSettings watching) {
         this(parts, watching, PagingTargets.OFF);
     }
@@ -143,10 +139,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
         UnaryOperator<ClusterState> remembering = seen -> {
             var inventory = rooms.findQueue(seen.name()).orElseThrow().inventory();
-            return OpenRuns.addTo(
-                    context.revisionTracker()
-                            .addPastAndSave(seen.with(snapshots.scheduleState(seen.name())), inventory),
-                    recorder);
+            var scheduled = seen.with(snapshots.scheduleState(seen.name()));
+            return OpenRuns.addTo(context.revisionTracker().addPastAndSave(scheduled, inventory), recorder);
         };
         var watchStore = new WatchStore(store.outbox());
         var quiets = new QuietPeriods(watchStore, clock);
@@ -324,14 +318,13 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// account.
     public SequencedMap<String, List<Card>> overview(People.Account account) {
         var clusters = new LinkedHashMap<String, List<Card>>();
-        rooms.queues().stream()
-                .filter(queue -> people.findByAccount(account).isPresent()
-                        && queue.roomIn(account.chat()).isPresent())
-                .forEach(queue -> clusters.put(
-                        queue.name().value(),
-                        recorder.openRuns(queue.name()).stream()
-                                .map(run -> Card.of(run, chooseEndpoint(run)))
-                                .toList()));
+        for (var queue : rooms.queues()) {
+            if (people.findByAccount(account).isPresent()
+                    && queue.roomIn(account.chat()).isPresent()) {
+                var cards = recorder.openRuns(queue.name()).stream().map(run -> Card.of(run, chooseEndpoint(run)));
+                clusters.put(queue.name().value(), cards.toList());
+            }
+        }
         return clusters;
     }
 
@@ -406,11 +399,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
         } catch (AuditRecord.StoreException e) {
             LOG.error("the record failed while answering", e);
             deliveries.markFailed(incoming);
-            notifier.reportFailure(
-                    incoming.place(),
-                    "",
-                    "My own database (not etcd's) failed while I answered this: " + e.getMessage()
-                            + ". Check its disk. Then ask `status` to see whether this was recorded.");
+            var text = "My own database (not etcd's) failed while I answered this: " + e.getMessage()
+                    + ". Check its disk. Then ask `status` to see whether this was recorded.";
+            notifier.reportFailure(incoming.place(), "", text);
         }
     }
 

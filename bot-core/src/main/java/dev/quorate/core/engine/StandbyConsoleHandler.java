@@ -62,33 +62,26 @@ public final class StandbyConsoleHandler implements MessageHandler {
     /// Posts the note to the room: in the thread it would be mistaken for the answer, which the next leader gives.
     private void storeForNextLeader(IncomingMessage incoming) {
         if (storeForLeader(incoming)) {
-            chat.tell(
-                    new Place(incoming.place().room(), "announcement"),
-                    new Notice.Answered("No bot is active right now. The next one handles this `"
-                            + TextEscaper.escapeLine(incoming.text()) + "` before any run continues."));
+            var text = "No bot is active right now. The next one handles this `"
+                    + TextEscaper.escapeLine(incoming.text()) + "` before any run continues.";
+            chat.tell(new Place(incoming.place().room(), "announcement"), new Notice.Answered(text));
         }
     }
 
     private boolean storeForLeader(IncomingMessage incoming) {
         var delivery = incoming.place().thread();
+        var masked = PasswordMasker.mask(incoming.text());
         var kept = new IncomingMessage(
-                incoming.account(),
-                incoming.place(),
-                PasswordMasker.mask(incoming.text()),
-                incoming.manner(),
-                Optional.of(delivery));
+                incoming.account(), incoming.place(), masked, incoming.manner(), Optional.of(delivery));
         try {
             if (!inbox.add(kept, clock.now())) {
                 throw new IllegalStateException("two things were said in the thread " + delivery);
             }
             return true;
         } catch (StoreException e) {
-            chat.tell(
-                    incoming.place(),
-                    new Notice.Broken(
-                            "",
-                            "I could not pass this to the active bot: " + e.getMessage()
-                                    + ". It may have arrived anyway, so ask `status` before you say it again."));
+            var text = "I could not pass this to the active bot: " + e.getMessage()
+                    + ". It may have arrived anyway, so ask `status` before you say it again.";
+            chat.tell(incoming.place(), new Notice.Broken("", text));
             return false;
         }
     }

@@ -119,10 +119,10 @@ public record Incident(List<IncidentEntry> entries) {
 
     /// Whether people were called with this message of the watch.
     public boolean hasCalledWith(String message) {
-        return eventsOf(Called.class).stream()
-                        .anyMatch(call -> call.event().message().equals(message))
-                || eventsOf(Reminded.class).stream()
-                        .anyMatch(call -> call.event().message().equals(message));
+        var calls = eventsOf(Called.class).stream().map(call -> call.event().message());
+        var reminders =
+                eventsOf(Reminded.class).stream().map(call -> call.event().message());
+        return Stream.concat(calls, reminders).anyMatch(message::equals);
     }
 
     /// The reminders of the last call.

@@ -65,11 +65,9 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
         var lines = offered.stream()
                 .map(incident -> "Say `" + ackCommand(incident) + "` for: " + incident.latestHeadline())
                 .collect(Collectors.joining("\n"));
-        notifier.tellWithButtons(
-                incoming.place(),
-                new Notice.Refused(CommandRefusals.nothingDone("Incidents are open on several clusters.", lines)),
-                CommandButton.forCommands(
-                        offered.stream().map(AckHandler::ackCommand).toList()));
+        var refusal = CommandRefusals.nothingDone("Incidents are open on several clusters.", lines);
+        var commands = offered.stream().map(AckHandler::ackCommand).toList();
+        notifier.tellWithButtons(incoming.place(), new Notice.Refused(refusal), CommandButton.forCommands(commands));
     }
 
     private static String ackCommand(Incident incident) {
@@ -113,13 +111,9 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
     }
 
     private static String describeAck(String person, Incident before) {
-        return person
-                + ownerOf(before)
-                        .filter(owner -> !owner.equals(person))
-                        .map(owner -> " takes over from " + owner + ": ")
-                        .findFirst()
-                        .orElse(" is on it: ")
-                + before.latestHeadline();
+        var former = ownerOf(before).filter(owner -> !owner.equals(person)).findFirst();
+        var verb = former.map(owner -> " takes over from " + owner + ": ").orElse(" is on it: ");
+        return person + verb + before.latestHeadline();
     }
 
     private static Refusal refuseNoneOpen(Optional<String> word) {

@@ -50,24 +50,18 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     }
 
     private static List<CompletionItem> filterByTyped(Stream<CompletionItem> all, String typed) {
-        return all.distinct()
-                .filter(completionItem -> completionItem.matches(typed))
-                .toList();
+        return all.distinct().filter(item -> item.matches(typed)).toList();
     }
 
     /// Completes the word after the last comma. Lists are for members, and for hosts that are to join.
     private static List<CompletionItem> completeList(List<RunQueue> here, String typed) {
         var comma = typed.lastIndexOf(',');
         var before = typed.substring(0, comma + 1);
-        return filterByTyped(
-                        Stream.concat(
-                                here.stream().flatMap(Autocompleter::memberCandidates),
-                                here.stream().flatMap(Autocompleter::spareHosts)),
-                        typed.substring(comma + 1))
-                .stream()
-                .filter(completionItem -> !List.of(before.split(",", -1)).contains(completionItem.value()))
-                .map(completionItem ->
-                        new CompletionItem(before + completionItem.value(), before + completionItem.label()))
+        var members = here.stream().flatMap(Autocompleter::memberCandidates);
+        var spares = here.stream().flatMap(Autocompleter::spareHosts);
+        return filterByTyped(Stream.concat(members, spares), typed.substring(comma + 1)).stream()
+                .filter(item -> !List.of(before.split(",", -1)).contains(item.value()))
+                .map(item -> new CompletionItem(before + item.value(), before + item.label()))
                 .toList();
     }
 
@@ -89,12 +83,8 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     }
 
     static String memberLabel(Member member, List<Member> all) {
-        return all.stream()
-                                .filter(other -> other.where().equals(member.where()))
-                                .count()
-                        == 1
-                ? member.where()
-                : member.id().hex();
+        var onSameHost = all.stream().filter(other -> other.where().equals(member.where()));
+        return onSameHost.count() == 1 ? member.where() : member.id().hex();
     }
 
     /// Lists hosts without a member first, because a user who is entering an address usually wants a new host.
@@ -120,10 +110,9 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     }
 
     private static CompletionItem toCandidate(RunProgress run) {
-        var plan = run.plan();
+        var brief = run.plan().digest().brief();
         return new CompletionItem(
-                plan.digest().brief(),
-                plan.digest().brief() + ": " + plan.title() + ", " + run.state().label());
+                brief, brief + ": " + run.plan().title() + ", " + run.state().label());
     }
 
     private static Stream<CompletionItem> snapshotCandidates(RunQueue queue) {

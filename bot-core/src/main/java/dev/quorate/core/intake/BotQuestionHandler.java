@@ -33,7 +33,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Answers the questions that need no diagnosis, such as `describeRuns`, `history` and `help`. They change nothing
+/// Answers the questions that need no diagnosis, such as `status`, `history` and `help`. They change nothing
 /// and work while a run is under way.
 public record BotQuestionHandler(
         Grammar grammar,
@@ -68,7 +68,7 @@ public record BotQuestionHandler(
         notifier.tell(incoming.place(), new Notice.Answered(text), times);
     }
 
-    /// Answers `describeRuns` or `answerBrief` for the named cluster, or for all that are bound to this room.
+    /// Answers `status` or `brief` for the named cluster, or for all that are bound to this room.
     private void answerStatus(IncomingMessage incoming, ParsedCommand.BotQuestion question)
             throws InterruptedException {
         if (question.cluster().isPresent()
@@ -81,12 +81,8 @@ public record BotQuestionHandler(
         var runs = runsOfClusters(here, word.isEmpty() ? recorder.openRuns() : findRuns(word));
         if (runs.isEmpty() && !word.isEmpty()) {
             var unknown = "I know no plan or run `" + word + "` in this room. `history` lists the last ones.";
-            notifier.answerInRoom(
-                    incoming,
-                    incidents
-                            .findById(incoming, word)
-                            .map(IncidentSummary::briefingText)
-                            .orElse(unknown));
+            var briefing = incidents.findById(incoming, word).map(IncidentSummary::briefingText);
+            notifier.answerInRoom(incoming, briefing.orElse(unknown));
         } else if (question.kind() == ParsedCommand.QuestionKind.STATUS) {
             var times = runs.stream().map(run -> run.request().expires()).toList();
             tellRoom(incoming, describeRuns(runs, here) + (word.isEmpty() ? statusRemarks(here) : ""), times);
@@ -146,15 +142,14 @@ public record BotQuestionHandler(
 
     private String describeClusters(IncomingMessage incoming) {
         var here = rooms.queuesFor(incoming);
-        return here.isEmpty()
-                ? "No cluster is bound to this room. Add `" + incoming.place().room()
-                        + "` to a cluster's `rooms`, or go to its room."
-                : here.stream()
-                        .map(queue -> queue.name() + ": "
-                                + queue.inventory().endpoints().stream()
-                                        .map(Object::toString)
-                                        .collect(Collectors.joining(", ")))
-                        .collect(Collectors.joining("\n"));
+        var lines = new StringJoiner("\n")
+                .setEmptyValue("No cluster is bound to this room. Add `"
+                        + incoming.place().room() + "` to a cluster's `rooms`, or go to its room.");
+        for (var queue : here) {
+            var endpoints = queue.inventory().endpoints().stream().map(Object::toString);
+            lines.add(queue.name() + ": " + endpoints.collect(Collectors.joining(", ")));
+        }
+        return lines.toString();
     }
 
     private String describeRuns(List<RunProgress> runs, List<RunQueue> here) {
@@ -166,7 +161,7 @@ public record BotQuestionHandler(
                 : "No plan is open in this room.";
     }
 
-    /// Returns what `describeRuns` says besides the runs.
+    /// Returns what `status` says besides the runs.
     private String statusRemarks(List<RunQueue> here) throws InterruptedException {
         var left = findRepairLeftovers(here);
         return watchRemarks(here)

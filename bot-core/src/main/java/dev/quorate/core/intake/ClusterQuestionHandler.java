@@ -34,29 +34,25 @@ public record ClusterQuestionHandler(
         UnaryOperator<ClusterState> addPast,
         Clock clock) {
 
-    void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion clusterQuestion) throws InterruptedException {
-        if (clusterQuestion.question().isConfidential()
+    void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
+        if (command.question().isConfidential()
                 && people.findByAccount(incoming.account()).isEmpty()) {
             var unknown = CommandRefusals.unknownAccount(incoming.account());
-            notifier.refuseToAsker(
-                    incoming,
-                    new Refusal(
-                            "I showed nothing.",
-                            "Logs go only to people who are listed in my configuration.",
-                            unknown.instead()));
+            var why = "Logs go only to people who are listed in my configuration.";
+            notifier.refuseToAsker(incoming, new Refusal("I showed nothing.", why, unknown.instead()));
             return;
         }
-        switch (rooms.findCluster(incoming, clusterQuestion.cluster())) {
+        switch (rooms.findCluster(incoming, command.cluster())) {
             case RoomDirectory.NotFound(var refusal) ->
                 notifier.tellWithButtons(
-                        incoming.place(), new Notice.Refused(refusal), buttonsPerCluster(incoming, clusterQuestion));
-            case RoomDirectory.Found(var queue) -> answer(incoming, clusterQuestion, queue.cluster());
+                        incoming.place(), new Notice.Refused(refusal), buttonsPerCluster(incoming, command));
+            case RoomDirectory.Found(var queue) -> answer(incoming, command, queue.cluster());
         }
     }
 
-    private void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion clusterQuestion, ClusterPorts cluster)
+    private void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command, ClusterPorts cluster)
             throws InterruptedException {
-        var question = clusterQuestion.question();
+        var question = command.question();
         var seen = observer.observe(cluster, new Purpose.Answer(List.of(), addPast), question.details());
         var planner = planning.forAnswer(cluster, clock, question);
         if (question instanceof MissingSourceQuestion source) {
@@ -65,12 +61,11 @@ public record ClusterQuestionHandler(
                     .filter(Finding::matters)
                     .map(Finding::withoutLogs)
                     .toList();
-            notifier.tell(
-                    incoming.place(),
-                    new Notice.Refused(source.refusal(seen, planner, advice), Notice.Audience.ROOM, findings));
+            var refusal = source.refusal(seen, planner, advice);
+            notifier.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ROOM, findings));
             return;
         }
-        var member = new TargetResolver(cluster.names(), seen).resolveForQuestion(clusterQuestion.member());
+        var member = new TargetResolver(cluster.names(), seen).resolveForQuestion(command.member());
         sendReport(incoming, question, question.answer(member, seen, planner), seen);
         if (question.samplesTwice()) {
             var later = observer.observe(cluster, new Purpose.SecondSample(seen));
@@ -83,19 +78,14 @@ public record ClusterQuestionHandler(
         var allowed = people.findByAccount(incoming.account()).isPresent() ? report : report.withoutLogs();
         var buttons = rooms.clusters(incoming).size() > 1
                 ? allowed.buttons().stream()
-                        .map(command -> command + " on " + seen.name())
+                        .map(button -> button + " on " + seen.name())
                         .toList()
                 : allowed.buttons();
-        var times = Stream.concat(
-                Stream.of(seen.at()),
-                report.findings().stream()
-                        .flatMap(finding -> finding.evidence().stream())
-                        .map(Clue::at));
+        var evidence = report.findings().stream().flatMap(finding -> finding.evidence().stream());
+        var times = Stream.concat(Stream.of(seen.at()), evidence.map(Clue::at));
         var offered = allowed.offering(buttons);
-        notifier.tell(
-                incoming.place(),
-                question.isConfidential() ? toPrivateNotice(incoming, offered) : new Notice.Reported(offered),
-                times.toList());
+        var notice = question.isConfidential() ? toPrivateNotice(incoming, offered) : new Notice.Reported(offered);
+        notifier.tell(incoming.place(), notice, times.toList());
     }
 
     /// No chat shows a file to only one person of a room.
@@ -104,10 +94,9 @@ public record ClusterQuestionHandler(
         return new Notice.Reported("", takesFile ? report : report.withoutFile(), Notice.Audience.ASKER);
     }
 
-    private List<CommandButton> buttonsPerCluster(
-            IncomingMessage incoming, ParsedCommand.ClusterQuestion clusterQuestion) {
-        var words = clusterQuestion.question().phrase().head()
-                + clusterQuestion.member().map(member -> " " + member).orElse("");
+    private List<CommandButton> buttonsPerCluster(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) {
+        var words = command.question().phrase().head()
+                + command.member().map(member -> " " + member).orElse("");
         return rooms.buttonsPerCluster(incoming, words);
     }
 }

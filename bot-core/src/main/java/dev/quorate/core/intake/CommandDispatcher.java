@@ -76,12 +76,10 @@ public record CommandDispatcher(
             throw e;
         } catch (RuntimeException e) {
             LOG.error("a bug while answering", e);
-            notifier.reportFailure(
-                    incoming.place(),
-                    "",
-                    "I hit an internal error while I answered ("
-                            + e.getClass().getSimpleName()
-                            + "). Tell whoever runs me. Ask `status` to see whether anything has started.");
+            var text =
+                    "I hit an internal error while I answered (" + e.getClass().getSimpleName()
+                            + "). Tell whoever runs me. Ask `status` to see whether anything has started.";
+            notifier.reportFailure(incoming.place(), "", text);
         }
     }
 

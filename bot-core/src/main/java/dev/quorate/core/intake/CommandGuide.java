@@ -70,11 +70,10 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
     }
 
     private KnownNames knownNames(IncomingMessage incoming) {
+        var hosts = rooms.queuesFor(incoming).stream().flatMap(CommandGuide::knownHosts);
         return new KnownNames(
                 rooms.clusters(incoming),
-                rooms.queuesFor(incoming).stream()
-                        .flatMap(CommandGuide::knownHosts)
-                        .toList(),
+                hosts.toList(),
                 () -> openRuns(incoming).findAny().isPresent());
     }
 
@@ -84,16 +83,16 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         var others = queue.inventory().hosts().stream()
                 .filter(host -> members.stream().noneMatch(member -> member.isAt(host)))
                 .map(host -> KnownNames.Host.of(queue.name(), host.value(), host.value()));
-        return Stream.concat(
-                members.stream()
-                        .sorted(Comparator.comparing(Member::where))
-                        .map(member -> KnownNames.Host.of(
-                                queue.name(),
-                                Autocompleter.memberLabel(member, members),
-                                member.where(),
-                                member.name(),
-                                member.id().hex())),
-                others);
+        var own = members.stream().sorted(Comparator.comparing(Member::where)).map(member -> {
+            var label = Autocompleter.memberLabel(member, members);
+            return KnownNames.Host.of(
+                    queue.name(),
+                    label,
+                    member.where(),
+                    member.name(),
+                    member.id().hex());
+        });
+        return Stream.concat(own, others);
     }
 
     /// Whether these words may be meant to stop a run. Silence would look like acceptance, also if they are overheard.
@@ -119,11 +118,9 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
             notifier.refuseToAsker(incoming, doubt.get());
             return;
         }
-        var advice = InformalDecision.of(incoming.text())
-                .map(decision -> adviceFor(
-                        incoming,
-                        decision,
-                        decision.matchPlanId(incoming.text()).orElseThrow()));
+        var text = incoming.text();
+        var advice = InformalDecision.of(text)
+                .map(meant -> adviceFor(incoming, meant, meant.matchPlanId(text).orElseThrow()));
         notifier.tellWithButtons(
                 incoming.place(),
                 new Notice.Refused(advice.orElse(parsed.refusal()), Notice.Audience.ASKER),
@@ -209,14 +206,12 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         if (run.state() == RunState.WAITING) {
             return suggestCommand(isAsker(incoming, run) ? "withdraw " + plan : "deny " + plan + " because ...", run);
         }
-        return run.choices().isEmpty()
-                ? howToStop(run)
-                : "Plan " + plan + ", \"" + run.plan().title() + "\", has halted."
-                        + HaltedRunText.describeAbort(run) + " If you want that, say `abort " + plan
-                        + "`."
-                        + continueCommand(run)
-                                .map(onward -> " To go on instead, say `" + onward + "`.")
-                                .orElse("");
+        if (run.choices().isEmpty()) {
+            return howToStop(run);
+        }
+        var onward = continueCommand(run).map(command -> " To go on instead, say `" + command + "`.");
+        return "Plan " + plan + ", \"" + run.plan().title() + "\", has halted." + HaltedRunText.describeAbort(run)
+                + " If you want that, say `abort " + plan + "`." + onward.orElse("");
     }
 
     private static String howToStop(RunProgress run) {

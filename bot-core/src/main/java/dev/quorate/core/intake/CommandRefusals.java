@@ -16,11 +16,9 @@ final class CommandRefusals {
 
     /// For a digest that names no open plan, or several.
     static Refusal unknownPlan(String what, String digest, int found) {
+        var none = "No open plan in this room begins with " + shortenDigest(digest) + ".";
         return found == 0
-                ? new Refusal(
-                        what,
-                        "No open plan in this room begins with " + shortenDigest(digest) + ".",
-                        "Ask `status` to see the open plans.")
+                ? new Refusal(what, none, "Ask `status` to see the open plans.")
                 : new Refusal(what, "Several plans begin with " + digest + ".", "Type more of it.");
     }
 

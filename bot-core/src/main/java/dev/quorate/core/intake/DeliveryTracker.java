@@ -106,12 +106,9 @@ public final class DeliveryTracker {
     /// Marks the message as started first, so that a crash here does not cause a second refusal.
     private void reject(IncomingMessage incoming) {
         if (inbox.claim(incoming)) {
-            finishWith(
-                    incoming,
-                    new Notice.Refused(CommandRefusals.nothingDone(
-                            "The active bot stopped before it handled `" + TextEscaper.escapeLine(incoming.text())
-                                    + "`.",
-                            "Say it again if you still mean it.")));
+            var why = "The active bot stopped before it handled `" + TextEscaper.escapeLine(incoming.text()) + "`.";
+            var refusal = CommandRefusals.nothingDone(why, "Say it again if you still mean it.");
+            finishWith(incoming, new Notice.Refused(refusal));
         }
     }
 

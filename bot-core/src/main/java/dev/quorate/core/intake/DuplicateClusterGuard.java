@@ -64,11 +64,8 @@ public final class DuplicateClusterGuard {
     private Optional<Refusal> refusalFor(RunQueue queue, Fingerprint seen, RunProgress run) {
         var other = clusterOf(run);
         if (rooms.findQueue(other).isEmpty()) {
-            return Optional.of(refuseAsBusy(
-                            queue,
-                            run,
-                            other + " had the same hosts as " + queue.name() + ", and has left my configuration.",
-                            "Put " + other + " back, reload me, and end that run."))
+            var same = other + " had the same hosts as " + queue.name() + ", and has left my configuration.";
+            return Optional.of(refuseAsBusy(queue, run, same, "Put " + other + " back, reload me, and end that run."))
                     .filter(_ -> shareFact("boot", seen, run.plan().fingerprint()));
         }
         var instead = "Wait until it ends, or ask `status` in a room of " + other + ".";

@@ -36,11 +36,12 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
                 .map(this::read)
                 .filter(incident -> rooms.mayShow(incoming, incident))
                 .findFirst()
-                .map(incident -> new IncidentSummary(
-                        incident,
-                        incident.plans().stream()
-                                .map(plan -> recorder.progress(plan.run()))
-                                .toList()));
+                .map(this::summarizeWithRuns);
+    }
+
+    private IncidentSummary summarizeWithRuns(Incident incident) {
+        var runs = incident.plans().stream().map(plan -> recorder.progress(plan.run()));
+        return new IncidentSummary(incident, runs.toList());
     }
 
     private Incident read(IncidentId id) {

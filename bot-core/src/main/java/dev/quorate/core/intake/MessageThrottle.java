@@ -50,11 +50,8 @@ public final class MessageThrottle {
     /// `waits`: the sender is waiting for an answer and must be notified of every refusal.
     public Admission admit(IncomingMessage incoming, boolean waits) {
         var account = incoming.account();
-        return admit(
-                people.findByAccount(account)
-                        .map(person -> "person " + person.name())
-                        .orElseGet(() -> "account " + account),
-                waits);
+        var known = people.findByAccount(account).map(person -> "person " + person.name());
+        return admit(known.orElseGet(() -> "account " + account), waits);
     }
 
     private synchronized Admission admit(String who, boolean waits) {
@@ -64,10 +61,8 @@ public final class MessageThrottle {
         if (before.limiter().tryTake(now)) {
             return new Yes();
         }
-        if (!waits
-                && before.told()
-                        .filter(at -> now.isBefore(at.plus(BETWEEN_WORDS)))
-                        .isPresent()) {
+        var toldLately = before.told().filter(at -> now.isBefore(at.plus(BETWEEN_WORDS)));
+        if (!waits && toldLately.isPresent()) {
             return new No(Optional.empty());
         }
         used.put(who, new Used(before.limiter(), Optional.of(now)));

@@ -35,7 +35,6 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -105,19 +104,16 @@ public record PlanRequestHandler(
     }
 
     private synchronized void propose(IncomingMessage incoming, Plan plan, RunQueue queue) {
-        recorder.openRuns(queue.name()).stream()
-                .filter(run -> run.state() == RunState.WAITING
-                        && run.request().isOpen(clock.now())
-                        && isSamePlan(run.plan(), plan))
-                .filter(run -> run.places().stream()
-                        .anyMatch(place -> place.room().equals(incoming.place().room())))
-                .findFirst()
-                .ifPresentOrElse(
-                        run -> notifier.tell(
-                                incoming.place(),
-                                new Notice.AlreadyAsked(Card.of(run, endpointChooser.chooseEndpoint(run)))),
-                        () -> recorder.propose(
-                                toRequest(plan, incoming), incoming.place(), mirrorPlaces(queue, incoming)));
+        var place = incoming.place();
+        for (var run : recorder.openRuns(queue.name())) {
+            var isWaiting = run.state() == RunState.WAITING && run.request().isOpen(clock.now());
+            var isShownHere = run.places().stream().map(Place::room).anyMatch(place.room()::equals);
+            if (isWaiting && isSamePlan(run.plan(), plan) && isShownHere) {
+                notifier.tell(place, new Notice.AlreadyAsked(Card.of(run, endpointChooser.chooseEndpoint(run))));
+                return;
+            }
+        }
+        recorder.propose(toRequest(plan, incoming), place, mirrorPlaces(queue, incoming));
     }
 
     /// Compares the titles, which name the member however it was typed, and the fingerprints: a plan for a cluster
@@ -136,9 +132,8 @@ public record PlanRequestHandler(
                 .filter(Finding::matters)
                 .map(finding -> mayReadLogs ? finding : finding.withoutLogs())
                 .toList();
-        notifier.tell(
-                incoming.place(),
-                new Notice.Refused(advisor.completeRefusal(refusal, advice), Notice.Audience.ROOM, findings));
+        var completed = advisor.completeRefusal(refusal, advice);
+        notifier.tell(incoming.place(), new Notice.Refused(completed, Notice.Audience.ROOM, findings));
     }
 
     private RequestPlanner.Attempt plan(ParsedCommand.PlanRequest planRequest, String asker, RunQueue queue)
@@ -158,12 +153,8 @@ public record PlanRequestHandler(
     }
 
     private void preview(IncomingMessage incoming, Plan plan) {
-        var proposed = new RunEntry(
-                new RunId("preview"),
-                1,
-                clock.now(),
-                new RunEvent.Proposed(toRequest(plan, incoming), incoming.place()));
-        var progress = RunProgress.of(List.of(proposed));
+        var proposed = new RunEvent.Proposed(toRequest(plan, incoming), incoming.place());
+        var progress = RunProgress.of(List.of(new RunEntry(new RunId("preview"), 1, clock.now(), proposed)));
         notifier.tell(
                 incoming.place(),
                 new Notice.PlanPreviewed(Card.of(progress, endpointChooser.chooseEndpoint(progress))));
@@ -178,11 +169,8 @@ public record PlanRequestHandler(
 
     private Request toRequest(Plan plan, IncomingMessage incoming) {
 
-        var accounts = Stream.concat(
-                        Stream.of(incoming.account()),
-                        people.accounts(plan.ask().asker()).stream()
-                                .sorted(Comparator.comparing(People.Account::toString)))
-                .map(People.Account::toString)
+        var own = people.accounts(plan.ask().asker()).stream().map(People.Account::toString);
+        var accounts = Stream.concat(Stream.of(incoming.account().toString()), own.sorted())
                 .distinct()
                 .toList();
         return Request.of(plan, policy, clock.now(), new Origin(accounts, clock.bootId(), clock.elapsed()));

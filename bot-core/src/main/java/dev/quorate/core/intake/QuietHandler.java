@@ -94,10 +94,9 @@ public record QuietHandler(
                         + " off` ends that.";
         var ask = new Ask(QuietPeriods.RUNBOOK, cluster, Map.of(), quiet.reason(), person);
         var origin = new Origin(List.of(incoming.account().toString()), "", Duration.ZERO);
-        recorder.recordWithoutRun(
-                Request.of(toRecordedPlan(title, ask, now), policy, now, origin),
-                incoming.place(),
-                title + ". This needs no approval, and changes nothing in etcd.");
+        var request = Request.of(toRecordedPlan(title, ask, now), policy, now, origin);
+        var summary = title + ". This needs no approval, and changes nothing in etcd.";
+        recorder.recordWithoutRun(request, incoming.place(), summary);
         quiets.set(cluster, until);
         notifier.answerInAllRooms(incoming, queue.inventory().rooms(), text);
     }

@@ -29,10 +29,8 @@ public record RecheckHandler(RoomDirectory rooms, RunRecorder recorder, Notifier
         var run = here.getFirst();
         var queue = rooms.findQueue(run.plan().ask().cluster()).orElseThrow();
         var seen = awaitNoDrift(run, queue.cluster());
-        notifier.tell(
-                incoming.place(),
-                new Notice.Answered(RecheckText.of(run, seen, clock.now())),
-                List.of(seen.at(), run.request().expires()));
+        var answer = new Notice.Answered(RecheckText.of(run, seen, clock.now()));
+        notifier.tell(incoming.place(), answer, List.of(seen.at(), run.request().expires()));
     }
 
     private ClusterState awaitNoDrift(RunProgress run, ClusterReader cluster) throws InterruptedException {

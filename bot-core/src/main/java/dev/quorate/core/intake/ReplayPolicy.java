@@ -8,7 +8,7 @@ import dev.quorate.core.port.IncomingMessage;
 public enum ReplayPolicy {
     /// A late `stop` does no harm, but a lost one would.
     ALWAYS,
-    /// Questions, asks and votes.
+    /// Questions, requests and votes.
     ONCE,
     /// `resume`, `retry` and `abort` refer to the run as it was then. Later its state, or the run itself, may differ.
     AT_ONCE_ONLY;

@@ -4,6 +4,7 @@ import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.ApprovalEligibility;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.command.ParsedCommand.RunAction;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
@@ -65,7 +66,7 @@ public final class RunControlHandler {
 
     /// Looks up the account, outside of the lock. A stop needs no lookup: it must be quick, and does no harm.
     private Optional<Refusal> refusalFor(IncomingMessage incoming, ParsedCommand.RunControl control) {
-        return control.order() == ParsedCommand.RunAction.STOP
+        return control.order() == RunAction.STOP
                 ? Optional.empty()
                 : people.findByAccount(incoming.account())
                         .flatMap(_ -> approvers
@@ -77,7 +78,7 @@ public final class RunControlHandler {
     /// Before the first change these commands count as consent to the plan, so the sender must be able to read it.
     private Optional<Refusal> refuseIfUnreadable(IncomingMessage incoming, ParsedCommand.RunControl control) {
         var word = commandWord(control.order());
-        return control.order() != ParsedCommand.RunAction.ABORT
+        return control.order() != RunAction.ABORT
                         && findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
                 ? queue.activeRun()
                         .filter(run -> !run.hasChangedAnything())
@@ -94,9 +95,7 @@ public final class RunControlHandler {
             throws InterruptedException {
         // A stop does no harm and must not wait until somebody has left their sudo shell.
         var person = people.findByAccount(
-                control.order() == ParsedCommand.RunAction.STOP
-                        ? incoming.account().withoutLogin()
-                        : incoming.account());
+                control.order() == RunAction.STOP ? incoming.account().withoutLogin() : incoming.account());
         if (person.isEmpty()) {
             notifier.refuseToAsker(incoming, CommandRefusals.unknownAccount(incoming.account()));
             return;
@@ -153,17 +152,18 @@ public final class RunControlHandler {
     /// bare commands do not, because they may have been meant for a run that has just ended.
     private RoomDirectory.Lookup findQueue(IncomingMessage incoming, ParsedCommand.RunControl control) {
         var held = findBusyQueues(incoming, control);
-        if (held.size() == 1 && (control.plan().isPresent() || control.order() == ParsedCommand.RunAction.STOP)) {
+        if (held.size() == 1 && (control.plan().isPresent() || control.order() == RunAction.STOP)) {
             return new RoomDirectory.Found(held.getFirst());
         }
-        return control.plan()
-                .<RoomDirectory.Lookup>map(plan -> new RoomDirectory.NotFound(
-                        held.isEmpty()
-                                ? CommandRefusals.nothingDone(
-                                        "No run of plan " + CommandRefusals.shortenDigest(plan) + " is under way here.",
-                                        "Ask `status` to see the open plans.")
-                                : CommandRefusals.unknownPlan("I did nothing.", plan, held.size())))
-                .orElseGet(() -> rooms.findCluster(incoming, control.cluster()));
+        if (control.plan().isEmpty()) {
+            return rooms.findCluster(incoming, control.cluster());
+        }
+        var plan = control.plan().get();
+        var none = "No run of plan " + CommandRefusals.shortenDigest(plan) + " is under way here.";
+        return new RoomDirectory.NotFound(
+                held.isEmpty()
+                        ? CommandRefusals.nothingDone(none, "Ask `status` to see the open plans.")
+                        : CommandRefusals.unknownPlan("I did nothing.", plan, held.size()));
     }
 
     private List<RunQueue> findBusyQueues(IncomingMessage incoming, ParsedCommand.RunControl control) {
@@ -174,8 +174,7 @@ public final class RunControlHandler {
                 .toList();
     }
 
-    private Optional<Refusal> findObjection(
-            RunProgress run, ParsedCommand.RunAction action, Person person, long number) {
+    private Optional<Refusal> findObjection(RunProgress run, RunAction action, Person person, long number) {
         if (!run.request().rule().allows(person)
                 && !person.name().equals(run.request().asker())) {
             return Optional.of(CommandRefusals.nothingDone(
@@ -183,10 +182,9 @@ public final class RunControlHandler {
                     "Ask somebody in " + String.join(", ", run.request().rule().from()) + "."));
         }
         // Remember even a stop that comes too late to stop anything: it is still the latest command.
-        if (action == ParsedCommand.RunAction.STOP) {
-            stops.keySet()
-                    .retainAll(
-                            recorder.openRuns().stream().map(RunProgress::run).toList());
+        if (action == RunAction.STOP) {
+            var open = recorder.openRuns().stream().map(RunProgress::run).toList();
+            stops.keySet().retainAll(open);
             stops.put(run.run(), number);
         }
         var fits = switch (action) {
@@ -208,19 +206,16 @@ public final class RunControlHandler {
     }
 
     /// Refuses the command if it must come from somebody other than the asker.
-    private Optional<Refusal> refuseAskerAlone(RunProgress run, ParsedCommand.RunAction action, Person person) {
-        return isConsent(action) && person.name().equals(run.request().asker())
-                ? ApprovalEligibility.refuseAskerAlone(
-                        run.request(),
-                        run.support(),
-                        run.hasChangedAnything(),
-                        expiry.isExpired(run),
-                        commandWord(action))
-                : Optional.empty();
+    private Optional<Refusal> refuseAskerAlone(RunProgress run, RunAction action, Person person) {
+        if (!isConsent(action) || !person.name().equals(run.request().asker())) {
+            return Optional.empty();
+        }
+        return ApprovalEligibility.refuseAskerAlone(
+                run.request(), run.support(), run.hasChangedAnything(), expiry.isExpired(run), commandWord(action));
     }
 
     private static Optional<Refusal> refuseSharedLogin(
-            RunProgress run, ParsedCommand.RunAction action, Person person, IncomingMessage incoming) {
+            RunProgress run, RunAction action, Person person, IncomingMessage incoming) {
         var account = incoming.account().toString();
         return isConsent(action)
                 ? ApprovalEligibility.refuseSharedLogin(
@@ -228,21 +223,20 @@ public final class RunControlHandler {
                 : Optional.empty();
     }
 
-    private static boolean isConsent(ParsedCommand.RunAction action) {
-        return action == ParsedCommand.RunAction.RESUME || action == ParsedCommand.RunAction.RETRY;
+    private static boolean isConsent(RunAction action) {
+        return action == RunAction.RESUME || action == RunAction.RETRY;
     }
 
     /// Refuses a command that a later stop overtook during a slow account lookup. The run must stay stopped.
-    private Optional<Refusal> refuseIfOvertaken(RunProgress run, ParsedCommand.RunAction action, long number) {
-        return action != ParsedCommand.RunAction.STOP && stops.getOrDefault(run.run(), number) > number
+    private Optional<Refusal> refuseIfOvertaken(RunProgress run, RunAction action, long number) {
+        return action != RunAction.STOP && stops.getOrDefault(run.run(), number) > number
                 ? Optional.of(CommandRefusals.nothingDone(
                         "Somebody said `stop` in the meantime.",
                         "Say `" + commandWord(action) + "` again if you still mean it."))
                 : Optional.empty();
     }
 
-    private void carryOut(
-            IncomingMessage incoming, RunQueue queue, RunProgress run, ParsedCommand.RunAction action, Person person)
+    private void carryOut(IncomingMessage incoming, RunQueue queue, RunProgress run, RunAction action, Person person)
             throws InterruptedException {
         var account = incoming.account().toString();
         var event = switch (action) {
@@ -253,7 +247,7 @@ public final class RunControlHandler {
         };
         // The state right after the command. The run may have moved on by the time somebody reads it.
         RunState state;
-        if (action == ParsedCommand.RunAction.STOP) {
+        if (action == RunAction.STOP) {
             var received = recorder.appendIfOpen(run.run(), event);
             if (received.isEmpty()) {
                 notifier.refuse(incoming, refuseNoRun(queue));
@@ -265,20 +259,17 @@ public final class RunControlHandler {
             queue.awaitIdle(Duration.ofSeconds(5));
             state = queue.execute(permit, run.run(), event).state();
         } else {
-            notifier.refuse(
-                    incoming,
-                    CommandRefusals.nothingDone(
-                            "The votes in my record do not permit this run any more.", "Ask for a new plan."));
+            var why = "The votes in my record do not permit this run any more.";
+            notifier.refuse(incoming, CommandRefusals.nothingDone(why, "Ask for a new plan."));
             return;
         }
         if (!notifier.showsRun(run, incoming.place())) {
-            notifier.tell(
-                    incoming.place(),
-                    new Notice.RunChanged(run.run(), run.digest().brief(), state, "heard: " + commandWord(action)));
+            var heard = new Notice.RunChanged(run.run(), run.digest().brief(), state, "heard: " + commandWord(action));
+            notifier.tell(incoming.place(), heard);
         }
     }
 
-    private static String commandWord(ParsedCommand.RunAction action) {
+    private static String commandWord(RunAction action) {
         return action.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -24,6 +24,7 @@ public record RunResumer(
         PlanExpiry expiry,
         Clock clock) {
     private static final String AWAY = "I was away. ";
+    private static final String UNWRITTEN = "My record could not be written. ";
 
     /// `handleStops` handles any `stop` that was sent while no bot was running. No run continues before that.
     public void resumeAll(RecordContinuity continuity, Runnable handleStops) {
@@ -62,8 +63,7 @@ public record RunResumer(
         for (var queue : rooms.queues()) {
             queue.findAbandonedRun()
                     .ifPresent(found -> permitOrClose(found)
-                            .ifPresent(permit -> queue.execute(
-                                    permit, found.run(), recoveredEvent(found, "My record could not be written. "))));
+                            .ifPresent(permit -> queue.execute(permit, found.run(), recoveredEvent(found, UNWRITTEN))));
         }
     }
 
@@ -72,12 +72,10 @@ public record RunResumer(
         var queue = rooms.findQueue(found.plan().ask().cluster());
         var resumable = found.state() == RunState.RUNNING || found.state() == RunState.PAUSED;
         if (queue.isPresent() && resumable && !found.hasChangedAnything() && expiry.isExpired(found)) {
-            handOver(
-                    recorder.append(found.run(), recoveredEvent(found, AWAY)),
-                    "The plan was approved until " + Utc.day(found.request().expires())
-                            + ", and nothing had been changed by then. To continue, somebody other than "
-                            + found.request().asker() + " must agree.",
-                    List.of("retry", "abort"));
+            var why = "The plan was approved until " + Utc.day(found.request().expires())
+                    + ", and nothing had been changed by then. To continue, somebody other than "
+                    + found.request().asker() + " must agree.";
+            handOver(recorder.append(found.run(), recoveredEvent(found, AWAY)), why, List.of("retry", "abort"));
             return Optional.empty();
         }
         if (queue.isPresent() && resumable) {
@@ -90,15 +88,11 @@ public record RunResumer(
         if (now.state() == RunState.WAITING) {
             reviewWaitingPlan(now);
         } else if (queue.isEmpty()) {
-            handOver(
-                    now,
-                    "Its cluster is not in my configuration. Put it back and reload me (`systemctl reload quorate`).",
-                    List.of());
+            var why = "Its cluster is not in my configuration. Put it back and reload me (`systemctl reload quorate`).";
+            handOver(now, why, List.of());
         } else if (now.choices().isEmpty()) {
-            handOver(
-                    now,
-                    "Its cluster is in my configuration again." + HaltedRunText.describeAbort(now),
-                    List.of("retry", "abort"));
+            var why = "Its cluster is in my configuration again." + HaltedRunText.describeAbort(now);
+            handOver(now, why, List.of("retry", "abort"));
         }
         return Optional.empty();
     }
@@ -113,12 +107,8 @@ public record RunResumer(
                 instanceof ApprovalDecision.Permitted(var permit)) {
             return Optional.of(permit);
         }
-        recorder.append(
-                found.run(),
-                new RunEvent.Closed(
-                        RunState.FAILED,
-                        "The votes in my record do not permit this run. I leave everything as it is. "
-                                + HaltedRunText.of(found)));
+        var why = "The votes in my record do not permit this run. I leave everything as it is. ";
+        recorder.append(found.run(), new RunEvent.Closed(RunState.FAILED, why + HaltedRunText.of(found)));
         return Optional.empty();
     }
 

@@ -85,36 +85,32 @@ public record VoteHandler(
     }
 
     void withdraw(IncomingMessage incoming, ParsedCommand.Withdraw said) {
-        withWaitingPlan(
-                incoming, said.plan(), approvers.collectFacts(incoming, Optional.empty()), (progress, person) -> {
-                    if (!person.name().equals(progress.request().asker())) {
-                        var refusal = new Refusal(
-                                "Plan " + said.plan() + " was not withdrawn.",
-                                "Only " + progress.request().asker() + " asked for it.",
-                                "Say `deny " + said.plan() + " because ...`.");
-                        refuse(incoming, progress, person.name(), refusal);
-                    } else {
-                        recorder.append(
-                                progress.run(),
-                                new RunEvent.Closed(RunState.DENIED, person.name() + " withdrew the plan."));
-                        if (!notifier.showsRun(progress, incoming.place())) {
-                            notifier.answerAsker(incoming, "Plan " + progress.digest() + " is withdrawn.");
-                        }
-                    }
-                });
+        var facts = approvers.collectFacts(incoming, Optional.empty());
+        withWaitingPlan(incoming, said.plan(), facts, (progress, person) -> {
+            if (!person.name().equals(progress.request().asker())) {
+                var refusal = new Refusal(
+                        "Plan " + said.plan() + " was not withdrawn.",
+                        "Only " + progress.request().asker() + " asked for it.",
+                        "Say `deny " + said.plan() + " because ...`.");
+                refuse(incoming, progress, person.name(), refusal);
+            } else {
+                closePlan(progress, RunState.DENIED, person.name() + " withdrew the plan.");
+                if (!notifier.showsRun(progress, incoming.place())) {
+                    notifier.answerAsker(incoming, "Plan " + progress.digest() + " is withdrawn.");
+                }
+            }
+        });
     }
 
     /// Closes the plans that were not decided in time.
     public synchronized void closeExpiredPlans() {
         var open = recorder.openRuns();
         expiry.trackOnly(open);
-        open.stream()
-                .filter(progress -> progress.state() == RunState.WAITING)
-                .filter(expiry::isExpired)
-                .forEach(progress -> recorder.append(
-                        progress.run(),
-                        new RunEvent.Closed(
-                                RunState.EXPIRED, describeExpiry(progress) + ". Ask again for a new plan.")));
+        for (var run : open) {
+            if (run.state() == RunState.WAITING && expiry.isExpired(run)) {
+                closePlan(run, RunState.EXPIRED, describeExpiry(run) + ". Ask again for a new plan.");
+            }
+        }
         expiry.ifClockJumped(
                 () -> dropApprovals("my clock jumped, as it does when a machine is resumed from a snapshot"));
     }
@@ -165,9 +161,11 @@ public record VoteHandler(
     }
 
     private void voidPlan(RunProgress progress, String why) {
-        recorder.append(
-                progress.run(),
-                new RunEvent.Closed(RunState.VOID, why + " Nothing was changed. Ask again for a new plan."));
+        closePlan(progress, RunState.VOID, why + " Nothing was changed. Ask again for a new plan.");
+    }
+
+    private void closePlan(RunProgress progress, RunState state, String summary) {
+        recorder.append(progress.run(), new RunEvent.Closed(state, summary));
     }
 
     /// Applies the result of the recorded votes, in case it could not be written after the last vote.
@@ -200,10 +198,7 @@ public record VoteHandler(
     }
 
     private void closeAsDenied(RunProgress progress, Vote.No no) {
-        recorder.append(
-                progress.run(),
-                new RunEvent.Closed(
-                        RunState.DENIED, no.person() + " denied it: " + Sentences.withFullStop(no.reason())));
+        closePlan(progress, RunState.DENIED, no.person() + " denied it: " + Sentences.withFullStop(no.reason()));
     }
 
     private synchronized void withWaitingPlan(
@@ -222,21 +217,14 @@ public record VoteHandler(
         var person = people.findByAccount(incoming.account());
         var doubt = facts.voter(incoming.account().toString()).doubt();
         if (person.isEmpty()) {
-            refuse(
-                    incoming,
-                    progress,
-                    "",
-                    CommandRefusals.unknownAccount(ApprovalEligibility.NOT_COUNTED, incoming.account()));
+            var refusal = CommandRefusals.unknownAccount(ApprovalEligibility.NOT_COUNTED, incoming.account());
+            refuse(incoming, progress, "", refusal);
         } else if (progress.state() != RunState.WAITING) {
             var why = "Plan " + progress.digest() + " is " + progress.stateLabel() + " already.";
             refuseVote(incoming, progress, person.get(), why, "Ask `status`.");
         } else if (doubt.isPresent()) {
-            refuseVote(
-                    incoming,
-                    progress,
-                    person.get(),
-                    doubt.get().why(),
-                    doubt.get().instead());
+            var refusal = doubt.get();
+            refuseVote(incoming, progress, person.get(), refusal.why(), refusal.instead());
         } else {
             decision.accept(progress, person.get());
         }
@@ -260,15 +248,17 @@ public record VoteHandler(
 
     /// A double click, which may come after the end of a quick run. It changes nothing and is no event.
     private boolean answerIfCounted(IncomingMessage incoming, String digest) {
-        var counted = !notifier.isLive(incoming.place())
-                && recorder.findOpenRuns(digest, rooms.clusters(incoming)).stream()
-                        .findFirst()
-                        .or(() -> recorder.findNewestRun(digest, rooms.clusters(incoming)))
-                        .stream()
-                        .filter(run -> run.state() == RunState.RUNNING || run.state() == RunState.DONE)
-                        .flatMap(run -> run.votes().stream())
-                        .anyMatch(vote -> vote instanceof Vote.Yes
-                                && vote.account().equals(incoming.account().toString()));
+        if (notifier.isLive(incoming.place())) {
+            return false;
+        }
+        var account = incoming.account().toString();
+        var found = recorder.findOpenRuns(digest, rooms.clusters(incoming)).stream()
+                .findFirst()
+                .or(() -> recorder.findNewestRun(digest, rooms.clusters(incoming)));
+        var counted = found.stream()
+                .filter(run -> run.state() == RunState.RUNNING || run.state() == RunState.DONE)
+                .flatMap(run -> run.votes().stream())
+                .anyMatch(vote -> vote instanceof Vote.Yes && vote.account().equals(account));
         if (counted) {
             notifier.answerAsker(incoming, "Yes, your approval is counted.");
         }
@@ -321,9 +311,8 @@ public record VoteHandler(
         if (!notifier.showsRun(progress, incoming.place())) {
             var text = "The vote of " + vote.person() + " on " + progress.digest() + " counts.";
             var plan = progress.digest().brief();
-            notifier.tell(
-                    incoming.place(),
-                    new Notice.VoteCast(progress.run(), plan, vote.person(), true, text, Notice.Audience.ASKER));
+            var notice = new Notice.VoteCast(progress.run(), plan, vote.person(), true, text, Notice.Audience.ASKER);
+            notifier.tell(incoming.place(), notice);
         }
     }
 

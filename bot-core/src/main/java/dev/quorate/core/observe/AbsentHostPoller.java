@@ -44,23 +44,17 @@ public final class AbsentHostPoller implements ClusterReader {
             return;
         }
         for (var view : seen.hosts()) {
-            if (lost.contains(view.address()) && TimeoutPolicy.isUnreachable(view)) {
-                hostPolls.computeIfAbsent(
-                        view.address(),
-                        host -> new Poll<>(
-                                view,
-                                () -> cluster.hosts().observe(host, Optional.empty(), TimeoutPolicy.HOST),
-                                TimeoutPolicy::isUnreachable));
+            var host = view.address();
+            if (lost.contains(host) && TimeoutPolicy.isUnreachable(view)) {
+                Supplier<HostView> read = () -> cluster.hosts().observe(host, Optional.empty(), TimeoutPolicy.HOST);
+                hostPolls.computeIfAbsent(host, _ -> new Poll<>(view, read, TimeoutPolicy::isUnreachable));
             }
         }
         for (var view : seen.endpoints()) {
-            if (lost.contains(view.endpoint().address()) && isSilent(view)) {
-                endpointPolls.computeIfAbsent(
-                        view.endpoint(),
-                        url -> new Poll<>(
-                                view,
-                                () -> cluster.etcd().observe(url, TimeoutPolicy.ENDPOINT),
-                                AbsentHostPoller::isSilent));
+            var url = view.endpoint();
+            if (lost.contains(url.address()) && isSilent(view)) {
+                Supplier<EndpointView> read = () -> cluster.etcd().observe(url, TimeoutPolicy.ENDPOINT);
+                endpointPolls.computeIfAbsent(url, _ -> new Poll<>(view, read, AbsentHostPoller::isSilent));
             }
         }
     }

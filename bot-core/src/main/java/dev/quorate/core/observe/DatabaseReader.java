@@ -117,13 +117,11 @@ record DatabaseReader(ClusterReader cluster) {
 
     /// Prefers a follower, because sending a snapshot puts load on the member.
     private static Optional<MemberDatabase> chooseUsageSource(ClusterState seen) {
+        var running = seen.exam().underWay().filter(run -> run.state() == OpenRun.State.RUNNING);
         return seen.health() instanceof ClusterHealth.Clear health
                         && health.isAll(Generation.V3)
                         && BlockedMember.endpoints(seen).isEmpty()
-                        && seen.exam()
-                                .underWay()
-                                .filter(run -> run.state() == OpenRun.State.RUNNING)
-                                .isEmpty()
+                        && running.isEmpty()
                 ? MemberDatabase.ofVoters(seen, health).stream()
                         .min(Comparator.comparing(one -> one.member().id().equals(health.leader())))
                 : Optional.empty();

@@ -40,11 +40,9 @@ record DiagnosticsReader(ClusterReader cluster, Clock clock) {
             var ports = threads.submit(() ->
                     new PeerPortProber(new PreflightRunner(cluster.etcd(), cluster.hosts())).findBlockedPorts(seen));
             var read = meanwhile.addTo(seen);
+            var runs = seen.exam().runs();
             return PeerPortProber.withBlockedPorts(read, BatchRunner.await(ports))
-                    .with(new Examination(
-                            BatchRunner.await(diagnostics),
-                            BatchRunner.await(vitals),
-                            seen.exam().runs()));
+                    .with(new Examination(BatchRunner.await(diagnostics), BatchRunner.await(vitals), runs));
         }
     }
 
@@ -52,8 +50,7 @@ record DiagnosticsReader(ClusterReader cluster, Clock clock) {
         return seen.endpoints().stream()
                 .filter(view -> !(view instanceof EndpointView.Answered answered
                         && (answered.isServing() || answered.status().learner())))
-                .anyMatch(view -> seen.unit(view.endpoint().address())
-                        .filter(HostView.UnitFacts::running)
-                        .isPresent());
+                .flatMap(view -> seen.unit(view.endpoint().address()).stream())
+                .anyMatch(HostView.UnitFacts::running);
     }
 }

@@ -49,8 +49,8 @@ final class HashCache {
             }
             var most = members.stream().mapToLong(MemberData::bytes).max().orElse(0);
             if (most > MOST_BYTES) {
-                return withoutHashes(
-                        seen, members, (most >> 20) + " MiB are in use, and writes wait while a member hashes them");
+                var why = (most >> 20) + " MiB are in use, and writes wait while a member hashes them";
+                return withoutHashes(seen, members, why);
             }
             var before = known.get(seen.name());
             if (before != null && isStillGood(before, members)) {

@@ -111,10 +111,8 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     /// etcd reads uncached data page by page. Its host reads the whole file in one pass, several times as fast.
     private void prefetchDatabase(ClusterState seen, MemberData one) {
         var host = one.endpoint().address();
-        if (one.bytes() > EtcdReader.LARGE_BYTES) {
-            seen.data(host)
-                    .ifPresent(data ->
-                            hosts.ifPresent(reader -> reader.prefetchDatabase(host, data.path(), hashDeadline(one))));
+        if (one.bytes() > EtcdReader.LARGE_BYTES && hosts.isPresent()) {
+            seen.data(host).ifPresent(data -> hosts.get().prefetchDatabase(host, data.path(), hashDeadline(one)));
         }
     }
 

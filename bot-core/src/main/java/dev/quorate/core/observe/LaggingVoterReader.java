@@ -16,16 +16,15 @@ record LaggingVoterReader(EtcdReader etcd) {
 
     /// A member reports its log index before its linearizable read, so only its second answer is sure to have caught
     /// up.
-    private static final int ASKS = 2;
+    private static final int MOST_READS = 2;
 
     ClusterState rereadLagging(ClusterState first) {
         var seen = first;
         for (var voter : healthyVoters(first)) {
-            for (var asks = 0; asks < ASKS && mayOnlyLag(voter.endpoint(), seen); asks++) {
+            var url = voter.endpoint();
+            for (var reads = 0; reads < MOST_READS && mayOnlyLag(url, seen); reads++) {
                 var again = seen.with(seen.endpoints().stream()
-                        .map(view -> view.endpoint().equals(voter.endpoint())
-                                ? etcd.observe(view.endpoint(), DEADLINE)
-                                : view)
+                        .map(view -> view.endpoint().equals(url) ? etcd.observe(url, DEADLINE) : view)
                         .toList());
                 seen = healthyVoters(again).size() == healthyVoters(seen).size() ? again : seen;
             }

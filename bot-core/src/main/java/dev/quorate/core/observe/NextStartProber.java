@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/// Examines all members, and meanwhile tries on their hosts what the next start would read.
+/// Reads the diagnostics of all members, and meanwhile tries on their hosts what the next start would read.
 record NextStartProber(ClusterReader cluster, Clock clock) {
     /// Somebody waits for the answer to a question.
     private static final Duration BRIEFLY = Duration.ofSeconds(3);
@@ -50,20 +50,20 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
         var hosts = runningHosts(first).stream()
                 .filter(host -> first.exam()
                         .of(host)
-                        .filter(diagnostics -> diagnostics
-                                .nextStart()
-                                .filter(check -> check.untried().isEmpty())
-                                .isEmpty())
+                        .filter(NextStartProber::hasUntriedProbes)
                         .isPresent())
                 .toList();
         var checks = new ConcurrentHashMap<Address, StartTrial>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var _ = Observer.all(hosts.stream()
-                    .map(host -> threads.submit(
-                            () -> probeHost(host, first, false, LATER).map(found -> checks.put(host, found))))
-                    .toList());
-        }
+        var _ = BatchRunner.mapAtOnce(
+                hosts, host -> probeHost(host, first, false, LATER).map(found -> checks.put(host, found)));
         return withResults(first, Map.of(), checks);
+    }
+
+    private static boolean hasUntriedProbes(HostExam diagnostics) {
+        return diagnostics
+                .nextStart()
+                .filter(check -> check.untried().isEmpty())
+                .isEmpty();
     }
 
     /// With a focus, only that host is tried. Once it is stopped there is nothing left to ask.
@@ -86,12 +86,11 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
         var checks = new HashMap<Address, StartTrial>();
         for (var view : seen.endpoints()) {
             var host = view.endpoint().address();
+            var handshake =
+                    seen.exam().of(view.endpoint()).filter(vitals -> vitals.clientPort() instanceof Contact.Tls);
             if (view instanceof EndpointView.Silent silent
                     && (silent.kind() == EndpointView.Silence.TLS || silent.kind() == EndpointView.Silence.OTHER)
-                    && seen.exam()
-                            .of(view.endpoint())
-                            .filter(vitals -> vitals.clientPort() instanceof Contact.Tls)
-                            .isEmpty()) {
+                    && handshake.isEmpty()) {
                 var keys = seen.unit(host).filter(HostView.UnitFacts::running).stream()
                         .flatMap(unit -> new StartNeeds(host, unit).all(false).stream())
                         .filter(Probe.KeyPair.class::isInstance)
@@ -101,7 +100,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
                 }
             }
         }
-        // What was found must not get lost with an examination that came too late.
+        // What was found must not get lost with diagnostics that came too late.
         var bare = new HashMap<Address, HostExam>();
         checks.forEach((host, check) -> {
             if (!check.lacks().isEmpty() && seen.exam().of(host).isEmpty()) {
@@ -129,12 +128,12 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
                             .map(found -> checks.put(host, found))))
                     .toList();
             var diagnosed = new DiagnosticsReader(cluster, clock).addDiagnostics(seen, true, meanwhile);
-            var _ = Observer.all(probing);
+            var _ = BatchRunner.awaitAll(probing);
             return withResults(diagnosed, isForPlan ? readLateHosts(diagnosed) : Map.of(), checks);
         }
     }
 
-    /// Gives more time to the hosts whose examination has none left. One without certificates can do without it.
+    /// Gives more time to the hosts whose diagnostics came too late. One without certificates can do without it.
     private Map<Address, HostExam> readLateHosts(ClusterState seen) throws InterruptedException {
         var hosts = runningHosts(seen).stream()
                 .filter(host -> seen.exam().of(host).isEmpty())
@@ -167,15 +166,15 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
     }
 
     private static Optional<Member> findUpgradeTo36(Address host, ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
-                ? health.members().stream()
-                        .filter(member -> member.isAt(host))
-                        .filter(member -> VersionStep.of(seen, member, host)
-                                .filter(step -> step.kind() == VersionStep.Kind.NEXT_MINOR
-                                        && step.to().minor() == 6)
-                                .isPresent())
-                        .findFirst()
-                : Optional.empty();
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return Optional.empty();
+        }
+        return health.members().stream()
+                .filter(member -> member.isAt(host))
+                .filter(member -> VersionStep.of(seen, member, host).stream()
+                        .anyMatch(step -> step.kind() == VersionStep.Kind.NEXT_MINOR
+                                && step.to().minor() == 6))
+                .findFirst();
     }
 
     private static ClusterState withResults(
@@ -210,19 +209,16 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
                                 + "). Ask `check upgrade 3.6` before you approve."));
             case StoredMembers.Listed(var records) -> {
                 var stale = StaleMembers.of(records, health);
-                yield new StartTrial(
-                        Stream.concat(
-                                        stale.learners().stream().map(voter -> voter.where() + " as a learner"),
-                                        stale.removed().stream()
-                                                .map(one -> "the removed member "
-                                                        + one.id().hex()))
-                                .map(what -> new StartTrial.Lack(
-                                        StartTrial.Kind.VERSION,
-                                        "its database still lists " + what + ", and etcd 3.6 trusts the database",
-                                        "Install the newest 3.5 on every member instead, and ask "
-                                                + BotCommand.RESTART_MEMBERS + "." + " Then ask `check upgrade 3.6`."))
-                                .toList(),
-                        List.of());
+                var entries = Stream.concat(
+                        stale.learners().stream().map(voter -> voter.where() + " as a learner"),
+                        stale.removed().stream()
+                                .map(one -> "the removed member " + one.id().hex()));
+                var cure = "Install the newest 3.5 on every member instead, and ask " + BotCommand.RESTART_MEMBERS
+                        + ". Then ask `check upgrade 3.6`.";
+                var lacks = entries.map(
+                                what -> "its database still lists " + what + ", and etcd 3.6 trusts the database")
+                        .map(why -> new StartTrial.Lack(StartTrial.Kind.VERSION, why, cure));
+                yield new StartTrial(lacks.toList(), List.of());
             }
         };
     }

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /// The one entry for observing a cluster. It decides what each [Purpose] and each [Detail] reads, and in which
@@ -60,14 +59,12 @@ public final class Observer {
     /// clusters no host is read: those logins would take minutes, and be closed again before anybody needs them.
     public List<ClusterState> observeAtStart(List<? extends ClusterReader> clusters) throws InterruptedException {
         var seen = new LinkedHashMap<ClusterName, ClusterState>();
+        BatchRunner.Work<ClusterReader, ClusterState> observing = cluster -> clusters.size() > FEW_CLUSTERS
+                ? reader(cluster).readUntilStable(List.of(), Set.of(), List.of())
+                : observe(cluster, Purpose.DECISION);
         List<ClusterReader> doubtful = List.copyOf(clusters);
         for (var round = 1; round <= MOST_ROUNDS_AT_START; round++) {
-            BatchRunner.map(
-                            doubtful,
-                            cluster -> clusters.size() > FEW_CLUSTERS
-                                    ? reader(cluster).readUntilStable(List.of(), Set.of(), List.of())
-                                    : observe(cluster, Purpose.DECISION))
-                    .forEach(state -> seen.put(state.name(), state));
+            BatchRunner.map(doubtful, observing).forEach(state -> seen.put(state.name(), state));
             var left = doubtful.stream()
                     .filter(cluster -> seemsUnhealthy(
                             Objects.requireNonNull(seen.get(cluster.inventory().name())), clusters.size() > 1))
@@ -83,10 +80,6 @@ public final class Observer {
     /// Adds the voters' hashes, for scheduled snapshots, which have no access to the hosts.
     public ClusterState addHashes(EtcdReader etcd, ClusterState seen) throws InterruptedException {
         return new HashReader(etcd, Optional.empty(), clock).addHashes(seen);
-    }
-
-    static <T> List<T> all(List<Future<T>> futures) throws InterruptedException {
-        return BatchRunner.awaitAll(futures);
     }
 
     private static boolean seemsUnhealthy(ClusterState seen, boolean amongOthers) {
@@ -113,12 +106,10 @@ public final class Observer {
                 addForAdvice(cluster, runbook, seen, effort);
             case Purpose.MoreDetails(var seen) -> seen;
             case Purpose.SecondSample(var first) -> {
-                var diagnostics = new NextStartProber(cluster, clock)
-                        .probeSlowHosts(first)
-                        .exam();
+                var probed = new NextStartProber(cluster, clock).probeSlowHosts(first);
                 var vitals = new VitalsReader(cluster, clock).sampleAgain(first);
-                yield first.with(new Examination(
-                        diagnostics.hosts(), vitals, diagnostics.runs(), diagnostics.past(), clock.recentStall()));
+                var read = probed.exam();
+                yield first.with(new Examination(read.hosts(), vitals, read.runs(), read.past(), clock.recentStall()));
             }
             case Purpose.Refresh(var seen, var focus, var stale) ->
                 reader(cluster).refresh(focus, stale, seen);

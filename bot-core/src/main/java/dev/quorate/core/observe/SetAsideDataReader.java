@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.port.HostReader;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,14 +38,16 @@ record SetAsideDataReader(HostReader hosts) {
     }
 
     private List<AsideCopy> readCopies(HostView host, List<AsideCopy> known) {
-        return KeptCopies.pathsOn(host).stream()
-                .flatMap(path -> known.stream()
-                        .filter(copy -> copy.host().equals(host.address())
-                                && copy.path().equals(path))
-                        .findFirst()
-                        .or(() -> readCopy(host.address(), path))
-                        .stream())
-                .toList();
+        var copies = new ArrayList<AsideCopy>();
+        for (var path : KeptCopies.pathsOn(host)) {
+            known.stream()
+                    .filter(copy ->
+                            copy.host().equals(host.address()) && copy.path().equals(path))
+                    .findFirst()
+                    .or(() -> readCopy(host.address(), path))
+                    .ifPresent(copies::add);
+        }
+        return copies;
     }
 
     private Optional<AsideCopy> readCopy(Address host, String path) {

@@ -81,12 +81,9 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
     /// Whether nobody has read, although a majority knows a leader. A bot that has just started can use up the time
     /// for the read on its handshakes, so one such observation does not prove that the quorum is lost.
     private static boolean hasLeaderWithoutReads(ClusterState seen) {
-        return seen.mayBeElecting()
-                && 2
-                                * seen.answered().stream()
-                                        .filter(view -> !view.status().leader().equals(MemberId.NOBODY))
-                                        .count()
-                        > seen.endpoints().size();
+        var led =
+                seen.answered().stream().filter(view -> !view.status().leader().equals(MemberId.NOBODY));
+        return seen.mayBeElecting() && 2 * led.count() > seen.endpoints().size();
     }
 
     /// Reads all endpoints again, and the hosts in `stale`. The other hosts keep their views and evidence from
@@ -103,12 +100,8 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
     ClusterState refreshAround(HostView toRead, List<HostFocus> planned, ClusterState known)
             throws InterruptedException {
         var fresh = readUntilStable(planned, Set.of(), known.hosts());
-        return new ClusterState(
-                fresh.name(),
-                toRead.evidence().at(),
-                fresh.endpoints(),
-                known.with(toRead).hosts(),
-                fresh.snapshots());
+        var hosts = known.with(toRead).hosts();
+        return new ClusterState(fresh.name(), toRead.evidence().at(), fresh.endpoints(), hosts, fresh.snapshots());
     }
 
     /// `known`: the hosts as they were seen before, for an observation that does not read them all.
@@ -152,9 +145,8 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
             views.addAll(
                     timeouts.readEndpoints(UnlistedEndpoints.fromMemberList(views, cluster.inventory()), hostReads));
             var hosts = timeouts.awaitHosts(hostReads, views);
-            timeouts
-                    .readEndpoints(UnlistedEndpoints.fromHosts(views, hosts, focus, cluster.inventory()), hostReads)
-                    .stream()
+            var unlisted = UnlistedEndpoints.fromHosts(views, hosts, focus, cluster.inventory());
+            timeouts.readEndpoints(unlisted, hostReads).stream()
                     .filter(EndpointView.Answered.class::isInstance)
                     .forEach(views::add);
             return new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);

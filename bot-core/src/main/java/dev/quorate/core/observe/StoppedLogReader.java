@@ -53,8 +53,7 @@ record StoppedLogReader(HostReader hosts) {
     private static Optional<HostView.DataDirectory> dataIfStopped(HostView host) {
         return host.unit()
                 .filter(unit -> !unit.running())
-                .flatMap(_ -> host.seen())
-                .flatMap(HostView.Facts::data)
+                .flatMap(_ -> host.data())
                 .filter(data -> data.wal().isPresent());
     }
 

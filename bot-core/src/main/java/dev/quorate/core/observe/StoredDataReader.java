@@ -29,7 +29,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
 
     /// A member reports its log index before its linearizable read, so only its second answer is sure to have all
     /// that was committed before the first.
-    private static final int ASKS = 2;
+    private static final int MOST_READS = 2;
 
     /// Adds the stored data of all hosts to the observation.
     ClusterState addAll(ClusterState seen) throws InterruptedException {
@@ -45,11 +45,10 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     /// Like `addForElection`, for an observation that may have the databases of running members without their logs.
     ClusterState rereadForElection(ClusterState seen) throws InterruptedException {
         var unread = seen;
+        UnaryOperator<DataDirectory> forget =
+                data -> data.end().isEmpty() && !data.damaged() ? data.with(Optional.empty()) : data;
         for (var host : seen.hosts()) {
-            unread = updateData(
-                    unread,
-                    host.address(),
-                    data -> data.end().isEmpty() && !data.damaged() ? data.with(Optional.empty()) : data);
+            unread = updateData(unread, host.address(), forget);
         }
         return addForElection(unread);
     }
@@ -66,16 +65,14 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     /// Reads what undone lone starts have left on this host, and keeps what may hold writes of its own.
     private Stream<AsideCopy> findStrandedCopies(HostView host, ClusterState seen) {
         var own = host.data().flatMap(DataDirectory::database);
-        return KeptCopies.pathsOn(host).stream()
-                .filter(path -> path.endsWith(KeptCopies.LONE))
-                .flatMap(path -> {
-                    var stored = cluster.hosts().readSetAside(host.address(), path, READING);
-                    var isSafe = stored.filter(
-                                    copy -> isRedundant(copy, own, seen) || isServedOn(host.address(), copy, seen))
-                            .isPresent();
-                    long revision = stored.map(DatabaseEnd::revision).orElse(0L);
-                    return isSafe ? Stream.empty() : Stream.of(new AsideCopy(host.address(), path, revision, true));
-                });
+        var address = host.address();
+        var lone = KeptCopies.pathsOn(host).stream().filter(path -> path.endsWith(KeptCopies.LONE));
+        return lone.flatMap(path -> {
+            var stored = cluster.hosts().readSetAside(address, path, READING);
+            var safe = stored.filter(copy -> isRedundant(copy, own, seen) || isServedOn(address, copy, seen));
+            long revision = stored.map(DatabaseEnd::revision).orElse(0L);
+            return safe.isPresent() ? Stream.empty() : Stream.of(new AsideCopy(address, path, revision, true));
+        });
     }
 
     private boolean isRedundant(DatabaseEnd copy, Optional<DatabaseEnd> own, ClusterState seen) {
@@ -88,21 +85,19 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
 
     /// In a split there is no one cluster to ask, but the host's own side may have the copy's last write.
     private boolean isServedOn(Address host, DatabaseEnd copy, ClusterState seen) {
+        var newest = copy.newest();
         return seen.health() instanceof ClusterHealth.Blind
+                && newest.isPresent()
                 && seen.answered().stream()
                         .filter(view -> view.endpoint().address().equals(host) && view.isServing())
-                        .anyMatch(view -> copy.newest()
-                                .filter(newest ->
-                                        cluster.etcd().hasChange(newest, view.endpoint(), DEADLINE) == Shared.YES)
-                                .isPresent());
+                        .anyMatch(view ->
+                                cluster.etcd().hasChange(newest.get(), view.endpoint(), DEADLINE) == Shared.YES);
     }
 
     /// Adds the stored data of one host to the observation.
     ClusterState addHost(Address host, ClusterState seen) {
-        return compareWithCluster(
-                List.of(host),
-                new LiveLogReader(cluster.hosts())
-                        .addHost(host, new StoppedLogReader(cluster.hosts()).addHost(host, seen)));
+        var stopped = new StoppedLogReader(cluster.hosts()).addHost(host, seen);
+        return compareWithCluster(List.of(host), new LiveLogReader(cluster.hosts()).addHost(host, stopped));
     }
 
     private ClusterState compareWithCluster(List<Address> hosts, ClusterState read) {
@@ -110,7 +105,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         for (var host : hosts) {
             seen = withReadTime(host, seen);
         }
-        for (var asks = 0; asks < ASKS && seemsBehind(seen); asks++) {
+        for (var reads = 0; reads < MOST_READS && seemsBehind(seen); reads++) {
             seen = rereadEndpoints(seen);
         }
         var asked = seen;
@@ -122,14 +117,14 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
 
     /// The view of a host whose files were read is as young as that reading.
     private ClusterState withReadTime(Address host, ClusterState seen) {
-        return seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)
-                        && facts.data()
-                                .filter(data -> data.end().isPresent()
-                                        || data.database().isPresent())
-                                .isPresent()
-                ? seen.with(new HostView.Reached(
-                        host, new Evidence(clock.now(), evidence.source(), evidence.took()), facts))
-                : seen;
+        var read = seen.data(host)
+                .filter(data -> data.end().isPresent() || data.database().isPresent());
+        if (read.isPresent()
+                && seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)) {
+            var renewed = new Evidence(clock.now(), evidence.source(), evidence.took());
+            return seen.with(new HostView.Reached(host, renewed, facts));
+        }
+        return seen;
     }
 
     private static boolean seemsBehind(ClusterState seen) {
@@ -140,14 +135,12 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     /// are not clear, the old ones stay, and their age keeps them from being compared.
     private ClusterState rereadEndpoints(ClusterState seen) {
         var again = seen.with(seen.endpoints().stream()
-                        .map(view -> isCurrent(view) ? cluster.etcd().observe(view.endpoint(), DEADLINE) : view)
+                        .map(view -> TimeoutPolicy.hasQuorumRead(view)
+                                ? cluster.etcd().observe(view.endpoint(), DEADLINE)
+                                : view)
                         .toList())
                 .with(seen.before());
         return again.health() instanceof ClusterHealth.Clear ? again : seen;
-    }
-
-    private static boolean isCurrent(EndpointView view) {
-        return view instanceof EndpointView.Answered answered && answered.isServing();
     }
 
     private DataDirectory compareWithCluster(DataDirectory data, ClusterState seen) {

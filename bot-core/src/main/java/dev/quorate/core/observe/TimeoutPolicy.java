@@ -89,11 +89,9 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
 
     /// Asks with a long deadline, and returns whether any of them answers. Those are known as slow from then on.
     boolean retrySlowEndpoints(List<Url> endpoints) throws InterruptedException {
-        var answering = BatchRunner.mapAtOnce(
-                        endpoints, endpoint -> cluster.etcd().observe(endpoint, AT_LAST))
-                .stream()
-                .filter(EndpointView.Answered.class::isInstance)
-                .toList();
+        var views = BatchRunner.mapAtOnce(endpoints, endpoint -> cluster.etcd().observe(endpoint, AT_LAST));
+        var answering =
+                views.stream().filter(EndpointView.Answered.class::isInstance).toList();
         answering.forEach(view -> {
             cluster.silences().endpoints.remove(view.endpoint());
             cluster.silences().slow.add(view.endpoint(), clock.elapsed());
@@ -138,7 +136,7 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
         };
     }
 
-    private static boolean hasQuorumRead(EndpointView view) {
+    static boolean hasQuorumRead(EndpointView view) {
         return view instanceof EndpointView.Answered answered && answered.isServing();
     }
 

@@ -78,10 +78,8 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
     ClusterState withCertificates(ClusterState seen) throws InterruptedException {
         var diagnostics = seen.exam();
         var shaken = readEach(seen.endpoints(), view -> {
-            var hasFile = diagnostics
-                    .of(view.endpoint().address())
-                    .filter(host -> host.certificates().containsKey(HostExam.Role.PEER))
-                    .isPresent();
+            var hasFile = diagnostics.of(view.endpoint().address()).stream()
+                    .anyMatch(host -> host.certificates().containsKey(HostExam.Role.PEER));
             var known = withClientPort(view, seen);
             return hasFile || isUnreachable(view, known) ? known : known.showingPeers(tryPeerPort(view, seen));
         });
@@ -129,10 +127,9 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
     }
 
     private static boolean hasNoLogin(EndpointView view, ClusterState seen) {
-        return seen.host(view.endpoint().address())
-                .map(host ->
-                        host instanceof HostView.Unreached gone && gone.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
-                .orElse(true);
+        return seen.host(view.endpoint().address()).stream()
+                .allMatch(host ->
+                        host instanceof HostView.Unreached gone && gone.obstacle() == HostView.Obstacle.NOT_CONFIGURED);
     }
 
     /// Adds what the first answer could not wait for. A member that defragments serves its metrics and nothing else.

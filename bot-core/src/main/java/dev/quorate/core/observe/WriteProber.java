@@ -18,16 +18,17 @@ record WriteProber(EtcdPort etcd) {
     }
 
     private EndpointView probeWrite(EndpointView view) {
-        return view instanceof EndpointView.Answered answered
-                        && answered.reading() instanceof EndpointView.Current current
-                        && !hasNoSpaceAlarm(current)
-                ? switch (etcd.call(new EtcdCall.TryWrite(), view.endpoint(), DEADLINE)) {
-                    case CallOutcome.Done _ -> view;
-                    case CallOutcome.Refused(var why) -> asNotWritable(answered, why);
-                    case CallOutcome.NotNow(var why) -> asNotWritable(answered, why);
-                    case CallOutcome.Unknown(var why) -> asNotWritable(answered, why);
-                }
-                : view;
+        if (!(view instanceof EndpointView.Answered answered
+                        && answered.reading() instanceof EndpointView.Current current)
+                || hasNoSpaceAlarm(current)) {
+            return view;
+        }
+        return switch (etcd.call(new EtcdCall.TryWrite(), view.endpoint(), DEADLINE)) {
+            case CallOutcome.Done _ -> view;
+            case CallOutcome.Refused(var why) -> asNotWritable(answered, why);
+            case CallOutcome.NotNow(var why) -> asNotWritable(answered, why);
+            case CallOutcome.Unknown(var why) -> asNotWritable(answered, why);
+        };
     }
 
     /// A full database refuses every write. The list of alarms came through the log, which shows as much as a write.
@@ -36,10 +37,7 @@ record WriteProber(EtcdPort etcd) {
     }
 
     private static EndpointView asNotWritable(EndpointView.Answered answered, String why) {
-        return new EndpointView.Answered(
-                answered.endpoint(),
-                answered.evidence(),
-                answered.status(),
-                new EndpointView.NotCurrent("it accepts no writes yet: " + why));
+        var reading = new EndpointView.NotCurrent("it accepts no writes yet: " + why);
+        return new EndpointView.Answered(answered.endpoint(), answered.evidence(), answered.status(), reading);
     }
 }

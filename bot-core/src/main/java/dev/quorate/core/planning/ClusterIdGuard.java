@@ -1,5 +1,6 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
@@ -71,10 +72,8 @@ public final class ClusterIdGuard {
     }
 
     private static Refusal refuseForeignId(ClusterState seen, ClusterId found) {
-        return refusal(
-                seen,
-                "Its endpoints answer as" + describeMismatch(seen, found),
-                "Correct the endpoints" + advisePinning(found));
+        var why = "Its endpoints answer as" + describeMismatch(seen, found);
+        return refusal(seen, why, "Correct the endpoints" + advisePinning(found));
     }
 
     /// Next to a log of its own, pinning the other id would only turn the refusal around, unless the cluster has
@@ -88,14 +87,10 @@ public final class ClusterIdGuard {
                     why,
                     "If another cluster shares that host, bring this one back by hand" + advisePinning(found));
         }
-        return refusal(
-                seen,
-                why,
-                Remedy.beforeAskingAgain(
-                        "Find out whose data that is. If somebody restored this cluster by hand, write `cluster-id: "
-                                + found
-                                + "` under it in my configuration and reload me (`systemctl reload quorate`). If it is"
-                                + " another cluster's, stop etcd there, rename its `member` directory, and keep it."));
+        var instead = "Find out whose data that is. If somebody restored this cluster by hand, write `cluster-id: "
+                + found + "` under it in my configuration and reload me (`systemctl reload quorate`). If it is"
+                + " another cluster's, stop etcd there, rename its `member` directory, and keep it.";
+        return refusal(seen, why, Remedy.beforeAskingAgain(instead));
     }
 
     /// Members answer under two of its ids. One without a quorum serves nobody, and can be compared once it is
@@ -113,24 +108,22 @@ public final class ClusterIdGuard {
         if (ids.size() < 2 || !ids.stream().allMatch(seen.lineage()::knows)) {
             return Optional.empty();
         }
+        var serving = seen.answered().stream()
+                .filter(EndpointView.Answered::isServing)
+                .map(view -> view.status().clusterId())
+                .toList();
         return seen.answered().stream()
-                .filter(view -> seen.answered().stream()
-                        .filter(other ->
-                                other.status().clusterId().equals(view.status().clusterId()))
-                        .noneMatch(EndpointView.Answered::isServing))
+                .filter(view -> !serving.contains(view.status().clusterId()))
                 .findFirst()
-                .flatMap(view -> seen.unit(view.endpoint().address())
-                        .map(unit -> refusal(
-                                seen,
-                                view.endpoint().address() + " answers as cluster "
-                                        + view.status().clusterId() + " at revision "
-                                        + view.status().revision()
-                                        + ", without a quorum. Others answer under another id that this cluster has"
-                                        + " had.",
-                                "Run `" + unit.stopCommand() + "` on "
-                                        + view.endpoint().address()
-                                        + ", which serves no clients now. Delete nothing. Then ask `health`, and I"
-                                        + " compare its data with theirs.")));
+                .flatMap(view -> adviseStopping(seen, view.endpoint().address(), view.status()));
+    }
+
+    private static Optional<Refusal> adviseStopping(ClusterState seen, Address host, EndpointView.Status status) {
+        var why = host + " answers as cluster " + status.clusterId() + " at revision " + status.revision()
+                + ", without a quorum. Others answer under another id that this cluster has had.";
+        var rest =
+                ", which serves no clients now. Delete nothing. Then ask `health`, and I compare its data with theirs.";
+        return seen.unit(host).map(unit -> refusal(seen, why, "Run `" + unit.stopCommand() + "` on " + host + rest));
     }
 
     private static String describeMismatch(ClusterState seen, ClusterId found) {

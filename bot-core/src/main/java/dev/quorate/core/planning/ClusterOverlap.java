@@ -67,7 +67,7 @@ public sealed interface ClusterOverlap {
                 .filter(url -> url.address().equals(host.address()))
                 .toList();
         return endpoints.isEmpty()
-                ? walIdentity(host).isPresent()
+                ? host.wal().isPresent()
                 : ports.isEmpty() || endpoints.stream().anyMatch(url -> ports.contains(url.port()));
     }
 
@@ -87,8 +87,7 @@ public sealed interface ClusterOverlap {
                 .anyMatch(host -> reachedHosts(other)
                         .filter(its -> !isOneMachine(host, its))
                         .anyMatch(its -> host.address().equals(its.address())
-                                || (walIdentity(host).isPresent()
-                                        && walIdentity(host).equals(walIdentity(its)))));
+                                || (host.wal().isPresent() && host.wal().equals(its.wal()))));
     }
 
     /// One cluster has one leader in a term, and its revision, which is read linearizably, never goes back. The
@@ -130,12 +129,8 @@ public sealed interface ClusterOverlap {
     }
 
     private static Set<ClusterId> clusterIds(ClusterState seen) {
-        return Stream.concat(
-                        answeringIds(seen).stream(),
-                        reachedHosts(seen)
-                                .flatMap(host -> walIdentity(host).stream())
-                                .map(HostView.WalIdentity::cluster))
-                .collect(Collectors.toSet());
+        var inLogs = reachedHosts(seen).flatMap(host -> host.wal().stream()).map(HostView.WalIdentity::cluster);
+        return Stream.concat(answeringIds(seen).stream(), inLogs).collect(Collectors.toSet());
     }
 
     private static Stream<HostView.Reached> reachedHosts(ClusterState seen) {
@@ -144,9 +139,5 @@ public sealed interface ClusterOverlap {
 
     private static Optional<String> dataPath(HostView.Reached host) {
         return host.facts().data().map(HostView.DataDirectory::path);
-    }
-
-    private static Optional<HostView.WalIdentity> walIdentity(HostView.Reached host) {
-        return host.facts().data().flatMap(HostView.DataDirectory::wal);
     }
 }

@@ -54,19 +54,13 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
             Function<EndpointView.Answered, EndpointView> endpoints,
             UnaryOperator<HostView.Reached> hosts,
             List<Snapshot> snapshots) {
-        return new ClusterState(
-                        seen.name(),
-                        seen.at(),
-                        seen.endpoints().stream()
-                                .map(view -> view instanceof EndpointView.Answered answered
-                                        ? endpoints.apply(answered)
-                                        : view)
-                                .toList(),
-                        seen.hosts().stream()
-                                .map(view -> view instanceof HostView.Reached reached ? hosts.apply(reached) : view)
-                                .toList(),
-                        snapshots,
-                        Map.of())
+        var endpointViews = seen.endpoints().stream()
+                .map(view -> view instanceof EndpointView.Answered answered ? endpoints.apply(answered) : view)
+                .toList();
+        var hostViews = seen.hosts().stream()
+                .map(view -> view instanceof HostView.Reached reached ? hosts.apply(reached) : view)
+                .toList();
+        return new ClusterState(seen.name(), seen.at(), endpointViews, hostViews, snapshots, Map.of())
                 .with(seen.lineage());
     }
 
@@ -99,13 +93,10 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
     }
 
     private static HostView.DataDirectory withoutMemberDir(HostView.DataDirectory data) {
+        var rest =
+                data.entries().stream().filter(entry -> !entry.equals("member")).toList();
         return new HostView.DataDirectory(
-                data.path(),
-                data.exists(),
-                data.mode(),
-                data.owner(),
-                data.entries().stream().filter(entry -> !entry.equals("member")).toList(),
-                Optional.empty());
+                data.path(), data.exists(), data.mode(), data.owner(), rest, Optional.empty());
     }
 
     /// The log ends with an entry that is not marked as committed, as a follower's usually does.

@@ -81,10 +81,8 @@ public record OverlapFinder(Clock clock) {
     private Map<ClusterName, ClusterState> observeEndpoints(
             List<ObservedCluster> all, List<Pair> pairs, Function<Pair, ClusterName> side) throws InterruptedException {
         var wanted = pairs.stream().filter(Pair::isUnsure).map(side).collect(Collectors.toSet());
-        return BatchRunner.map(
-                        all.stream().filter(one -> wanted.contains(one.name())).toList(),
-                        one -> new Observer(clock).observe(one.cluster(), Purpose.POLL))
-                .stream()
+        var chosen = all.stream().filter(one -> wanted.contains(one.name())).toList();
+        return BatchRunner.map(chosen, one -> new Observer(clock).observe(one.cluster(), Purpose.POLL)).stream()
                 .collect(Collectors.toMap(ClusterState::name, seen -> seen));
     }
 
@@ -92,11 +90,9 @@ public record OverlapFinder(Clock clock) {
     public static ClusterOverlap.Entry toEntry(ClusterPorts cluster, ClusterState seen) throws InterruptedException {
         var endpoints = cluster.names().configured().endpoints();
         var dns = cluster.names().resolve(endpoints.stream().map(Url::address).toList());
-        return new ClusterOverlap.Entry(
-                seen,
-                endpoints.stream()
-                        .flatMap(url -> dns.addressesOf(url.address()).stream()
-                                .map(address -> new Url(url.scheme(), address.value(), url.port())))
-                        .collect(Collectors.toSet()));
+        var sockets = endpoints.stream()
+                .flatMap(url -> dns.addressesOf(url.address()).stream()
+                        .map(address -> new Url(url.scheme(), address.value(), url.port())));
+        return new ClusterOverlap.Entry(seen, sockets.collect(Collectors.toSet()));
     }
 }

@@ -7,9 +7,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.bot.SlowBotDetector;
-import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.PreflightRunner;
-import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
@@ -76,14 +74,10 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
 
     private record Scenario(Repair repair, Optional<Member> member, ClusterState state) {}
 
-    public ClusterState observe(ClusterPorts cluster) throws InterruptedException {
-        return new Observer(clock).observe(cluster, Purpose.DECISION);
-    }
-
     /// `lineage` is what the audit record knows of the cluster's ids, if it can be read.
-    public Result check(ClusterPorts cluster, ClusterState look, Optional<Lineage> lineage)
+    public Result check(ClusterPorts cluster, ClusterState observed, Optional<Lineage> lineage)
             throws InterruptedException {
-        var seen = lineage.map(look::with).orElse(look);
+        var seen = lineage.map(observed::with).orElse(observed);
         var manager = PlanFactory.findManager(cluster.inventory(), seen);
         if (manager.isPresent()) {
             return new Managed(manager.get());
@@ -103,20 +97,20 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
                 : new Checked(health, checkScenarios(cluster, listScenarios(new FailureScenarios(seen, health))));
     }
 
-    private static List<Scenario> listScenarios(FailureScenarios failureScenarios) {
-        var health = failureScenarios.health();
+    private static List<Scenario> listScenarios(FailureScenarios failures) {
+        var health = failures.health();
         var down = health.voters().stream().filter(one -> !health.healthy(one)).toList();
         var all = new ArrayList<Scenario>();
         if (health.voters().size() > 2) {
-            (down.isEmpty() ? health.voters() : down)
-                    .forEach(one -> all.add(
-                            new Scenario(Repair.REPLACE, Optional.of(one), failureScenarios.withWipedMember(one))));
+            for (var one : down.isEmpty() ? health.voters() : down) {
+                all.add(new Scenario(Repair.REPLACE, Optional.of(one), failures.withWipedMember(one)));
+            }
         }
         health.healthyVoters()
-                .forEach(one -> all.add(
-                        new Scenario(Repair.RECOVER, Optional.of(one), failureScenarios.withOnlySurvivor(one))));
+                .forEach(
+                        one -> all.add(new Scenario(Repair.RECOVER, Optional.of(one), failures.withOnlySurvivor(one))));
         if (!health.isAll(Generation.V2)) {
-            all.add(new Scenario(Repair.RESTORE, Optional.empty(), failureScenarios.withAllDataLost()));
+            all.add(new Scenario(Repair.RESTORE, Optional.empty(), failures.withAllDataLost()));
         }
         return all;
     }
@@ -126,27 +120,23 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         var planned = new ArrayList<Planned>();
         for (var one : all) {
             planned.add(tools.planWithWorkingTools(
-                    look -> planRepair(new Scenario(one.repair(), one.member(), look)), one.state()));
+                    state -> planRepair(new Scenario(one.repair(), one.member(), state)), one.state()));
         }
-        var trials = new ArrayList<Trial>();
+        var checks = new ArrayList<Trial>();
         for (var at = 0; at < all.size(); at++) {
             if (planned.get(at) instanceof Plan plan) {
-                trials.add(new Trial(plan, 1, all.get(at).state()));
+                checks.add(new Trial(plan, 1, all.get(at).state()));
             }
         }
         var results = new PreflightRunner(cluster.etcd(), cluster.hosts())
-                .check(trials)
+                .check(checks)
                 .iterator();
         var cases = new ArrayList<Case>();
         for (var at = 0; at < all.size(); at++) {
             var readiness = switch (planned.get(at)) {
                 case Plan _ -> results.next();
-                case Refusal refusal ->
-                    new Readiness(
-                            List.of(new Readiness.Obstacle(
-                                    refusal.why(), refusal.remedy().inOneLine())),
-                            List.of(),
-                            List.of());
+                case Refusal(_, var why, var remedy) ->
+                    new Readiness(List.of(new Readiness.Obstacle(why, remedy.inOneLine())), List.of(), List.of());
             };
             cases.add(new Case(all.get(at).repair(), all.get(at).member().map(Member::where), readiness));
         }

@@ -39,15 +39,13 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
                 withPast);
         if (planned instanceof Plan plan) {
             var readiness = new PreflightRunner(cluster.etcd(), cluster.hosts()).check(plan, 1, seen);
-            var explained = new PlanCauseAnnotator(
-                            runbook, complete, planning.forAdviceWithoutReads(cluster.inventory()))
-                    .annotate(plan);
+            var planner = planning.forAdviceWithoutReads(cluster.inventory());
+            var explained = new PlanCauseAnnotator(runbook, complete, planner).annotate(plan);
             planned = readiness.decide(new RestoreTestRemark(seen).addTo(explained));
         }
-        return new Attempt(
-                planned instanceof Plan plan && !planRequest.preview()
-                        ? new SnapshotSpaceGuard(disk).requireSpace(plan, seen)
-                        : planned,
-                complete);
+        if (planned instanceof Plan plan && !planRequest.preview()) {
+            planned = new SnapshotSpaceGuard(disk).requireSpace(plan, seen);
+        }
+        return new Attempt(planned, complete);
     }
 }

@@ -45,11 +45,8 @@ public interface People {
                         chat, words.substring(0, mask), Optional.of(words.substring(mask + Vote.SAID_BY.length())));
             }
             var parts = words.split(SudoLogins.BEHIND, 2);
-            return new Account(
-                    chat,
-                    parts[0],
-                    Optional.empty(),
-                    Arrays.stream(parts).skip(1).findFirst());
+            var login = Arrays.stream(parts).skip(1).findFirst();
+            return new Account(chat, parts[0], Optional.empty(), login);
         }
 
         public Account withoutLogin() {

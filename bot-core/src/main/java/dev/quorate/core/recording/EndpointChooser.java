@@ -10,6 +10,7 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,12 +36,13 @@ public final class EndpointChooser {
 
     /// A plan has the members' names for its hosts, and a person needs the configured one.
     public static EndpointChooser forClusters(List<ClusterPorts> clusters) {
-        return new EndpointChooser(clusters.stream()
-                .collect(Collectors.toUnmodifiableMap(
-                        cluster -> cluster.inventory().name(),
-                        cluster -> plan -> cluster.names()
-                                .urlToDial(
-                                        findUnaffected(plan, cluster.inventory().endpoints())))));
+        var choices = new HashMap<ClusterName, Function<Plan, Url>>();
+        for (var cluster : clusters) {
+            Function<Plan, Url> unaffected =
+                    plan -> findUnaffected(plan, cluster.inventory().endpoints());
+            choices.put(cluster.inventory().name(), unaffected.andThen(cluster.names()::urlToDial));
+        }
+        return new EndpointChooser(choices);
     }
 
     /// Returns the notices for an event. `now` and `sealed` are the progress and the audit record including that

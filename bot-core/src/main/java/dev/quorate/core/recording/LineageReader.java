@@ -64,16 +64,16 @@ public final class LineageReader {
     }
 
     static Lineage derive(List<PastRun> runs, Optional<ClusterId> pinned) {
-        var lineageBuilder = new LineageBuilder();
-        runs.forEach(lineageBuilder::add);
-        pinned.ifPresent(lineageBuilder::switchFamily);
+        var builder = new LineageBuilder();
+        runs.forEach(builder::add);
+        pinned.ifPresent(builder::switchFamily);
         return new Lineage(
-                lineageBuilder.had,
-                lineageBuilder.own,
-                lineageBuilder.reached,
-                lineageBuilder.heldDown,
-                lineageBuilder.setAside,
-                new RecordedSnapshotUses(lineageBuilder.saved, lineageBuilder.restored));
+                builder.had,
+                builder.own,
+                builder.reached,
+                builder.heldDown,
+                builder.setAside,
+                new RecordedSnapshotUses(builder.saved, builder.restored));
     }
 
     private static final class LineageBuilder {

@@ -86,20 +86,13 @@ public final class Notifier {
 
     /// Returns what is wrong with the bot itself at the moment.
     public List<String> listWarnings() {
-        return Stream.concat(
-                        listReceiveFailures().stream(), warnings.stream().flatMap(warning -> warning.get().stream()))
-                .toList();
+        var failures = chats.values().stream().flatMap(chat -> describeReceiveFailure(chat).stream());
+        var others = warnings.stream().flatMap(warning -> warning.get().stream());
+        return Stream.concat(failures.sorted(), others).toList();
     }
 
-    private List<String> listReceiveFailures() {
-        return chats.values().stream()
-                .flatMap(
-                        chat -> chat
-                                .receiveFailure()
-                                .map(why -> "I cannot receive messages from " + chat.chat() + ": " + why)
-                                .stream())
-                .sorted()
-                .toList();
+    private static Optional<String> describeReceiveFailure(ChatPort chat) {
+        return chat.receiveFailure().map(why -> "I cannot receive messages from " + chat.chat() + ": " + why);
     }
 
     /// Why nothing is answered at this place at the moment. May take seconds.
@@ -157,11 +150,10 @@ public final class Notifier {
 
     private void sendRecorded(Place place, List<Notice> notices) {
         switch (chats.get(place.chat())) {
-            case null ->
-                LOG.warn(
-                        "no chat serves {}; not told: {}",
-                        place.room(),
-                        notices.stream().map(Notice::text).toList());
+            case null -> {
+                var texts = notices.stream().map(Notice::text).toList();
+                LOG.warn("no chat serves {}; not told: {}", place.room(), texts);
+            }
             case ChatPort.Live live -> notices.forEach(notice -> showLive(live, place, notice));
             case ChatPort.Queued queued -> wakeSender(queued);
             case ChatPort other -> throw unknownChatKind(other);

@@ -12,7 +12,6 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
-import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunProgress;
@@ -65,15 +64,13 @@ record PastRun(
         var run = RunProgress.of(entries);
         var plan = run.plan();
         var kind = classify(plan);
+        var suffixes = plan.actionsOfType(Action.SetAside.class).map(Action.SetAside::suffix);
         return new PastRun(
                 findSnapshotUses(run, kind),
                 kind,
                 plan.clusterId(),
                 findReplacedId(plan),
-                plan.actionsOfType(Action.SetAside.class)
-                        .map(Action.SetAside::suffix)
-                        .findFirst()
-                        .filter(_ -> kind == Kind.RESTORE),
+                suffixes.findFirst().filter(_ -> kind == Kind.RESTORE),
                 run.state(),
                 run.hasChangedAnything(),
                 run.passedPointsOfNoReturn().stream().anyMatch(step -> step <= run.verified())
@@ -94,17 +91,16 @@ record PastRun(
                 .flatMap(removal ->
                         plan.start().seats().stream().filter(seat -> seat.id().equals(removal.member())))
                 .toList();
-        var onlyCleansUp = !removed.isEmpty()
-                && removed.stream().noneMatch(Arithmetic.Seat::voter)
-                && plan.steps().stream()
-                        .allMatch(step -> step.effects().starts().isEmpty());
-        return onlyCleansUp
-                ? List.of()
-                : Stream.concat(
-                                plan.focus().stream().map(HostFocus::address),
-                                removed.stream().map(seat -> seat.peerUrl().address()))
-                        .distinct()
-                        .toList();
+        var startsNothing =
+                plan.steps().stream().allMatch(step -> step.effects().starts().isEmpty());
+        if (!removed.isEmpty() && removed.stream().noneMatch(Arithmetic.Seat::voter) && startsNothing) {
+            return List.of();
+        }
+        var focused = plan.focus().stream().map(HostFocus::address);
+        return Stream.concat(
+                        focused, removed.stream().map(seat -> seat.peerUrl().address()))
+                .distinct()
+                .toList();
     }
 
     /// Only the restore of a cluster that serves begins with a snapshot.
@@ -163,10 +159,7 @@ record PastRun(
     }
 
     private static Optional<ClusterId> findReplacedId(Plan plan) {
-        return plan.steps().stream()
-                .map(Step::action)
-                .filter(Action.RestoreData.class::isInstance)
-                .map(Action.RestoreData.class::cast)
+        return plan.actionsOfType(Action.RestoreData.class)
                 .findFirst()
                 .flatMap(made -> Lineage.replacedWith(made.token()))
                 .or(() -> plan.steps().stream()

@@ -19,14 +19,11 @@ public record RevisionTracker(RevisionStore store, LineageReader lineages) {
         var recorded = LineageReader.derive(runs, cluster.id());
         var before = findValidMark(store.last(seen.name()), runs, recorded);
         var lineage = before.map(recorded::with).orElse(recorded);
-        return seen.with(before)
-                .with(store.highest(seen.name())
-                        .map(lineage::with)
-                        .orElse(lineage)
-                        .withFoundersIn(seen));
+        var withHighest = store.highest(seen.name()).map(lineage::with).orElse(lineage);
+        return seen.with(before).with(withHighest.withFoundersIn(seen));
     }
 
-    /// Like `addPast`. If the observation goes further, it becomes the stored sighting.
+    /// Like `addPast`. If the observation goes further, it becomes the stored high mark.
     public ClusterState addPastAndSave(ClusterState seen, Inventory cluster) {
         var known = addPast(seen, cluster);
         if (seen.health() instanceof ClusterHealth.Clear health && isNewHighMark(known, health)) {
@@ -49,7 +46,7 @@ public record RevisionTracker(RevisionStore store, LineageReader lineages) {
                 && new Copies(seen, health).lost().isEmpty();
     }
 
-    /// After a recovery or a restore, earlier sightings are void. A restore is a sighting itself: it has proven its id
+    /// After a recovery or a restore, earlier high marks are void. A restore sets one itself: it has proven its id
     /// and its revision.
     private static Optional<Sighting> findValidMark(Optional<Sighting> stored, List<PastRun> runs, Lineage lineage) {
         var latest = runs.reversed().stream().filter(PastRun::replacesHistory).findFirst();

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Passes actions to the ports, each once. Stops at the first one that does not succeed. It is the only way to a host,
 /// and lets no action that can start etcd through without the gate.
@@ -85,28 +86,25 @@ record ActionExecutor(ClusterPorts cluster, Gate gate) {
 
     /// Observes the host first, since a fence would stop an etcd that somebody has started meanwhile.
     private void maskIfStopped(Action.Starts start, List<HostFocus> focus, Duration deadline) {
-        var known = focus.stream()
-                .filter(host -> host.address().equals(start.host()))
-                .findFirst();
-        if (cluster.hosts()
-                .observe(start.host(), known, deadline)
-                .unit()
-                .filter(HostView.UnitFacts::stopped)
-                .isPresent()) {
+        var view = cluster.hosts().observe(start.host(), findFocus(start.host(), focus), deadline);
+        if (view.unit().filter(HostView.UnitFacts::stopped).isPresent()) {
             var _ = cluster.hosts().act(new Action.Fence(start.host(), start.unit()), deadline);
         }
+    }
+
+    private static Optional<HostFocus> findFocus(Address host, List<HostFocus> focus) {
+        return focus.stream().filter(known -> known.address().equals(host)).findFirst();
     }
 
     /// A masked unit shows neither its settings nor its version, and the gate needs both. Lifting a mask starts
     /// nothing.
     private List<Action> withUnmaskFirst(List<Action> actions, ClusterState seen) {
+        Predicate<Address> isLoaded =
+                host -> seen.unit(host).stream().anyMatch(unit -> !unit.masked() && !unit.needsReload());
         var all = new ArrayList<Action>();
         for (var action : actions) {
             action.as(Action.UnmaskAndStart.class)
-                    .filter(start -> actions.size() > 1
-                            || seen.unit(start.host())
-                                    .filter(unit -> !unit.masked() && !unit.needsReload())
-                                    .isEmpty())
+                    .filter(start -> actions.size() > 1 || !isLoaded.test(start.host()))
                     .ifPresent(start -> all.add(new Action.UnmaskAndReload(start.host(), start.unit())));
             action.as(Action.Starts.class)
                     .filter(start -> gate.needsMask(start)
@@ -126,9 +124,7 @@ record ActionExecutor(ClusterPorts cluster, Gate gate) {
         return switch (action) {
             case Action.Look _ -> ActionResult.withoutView(new CallOutcome.Done(List.of()));
             case Action.OnHost onHost ->
-                focus.stream()
-                        .filter(known -> known.address().equals(onHost.host()))
-                        .findFirst()
+                findFocus(onHost.host(), focus)
                         .map(known -> cluster.hosts().actAndObserve(onHost, known, deadline))
                         .orElseGet(
                                 () -> ActionResult.withoutView(cluster.hosts().act(onHost, deadline)));

@@ -83,26 +83,20 @@ public record ApproverVerifier(People people, Notifier notifier) {
 
     private AccountStatus lookUpVoter(RunProgress run, People.Account account, List<String> rooms) {
         var person = people.findByAccount(account);
-        return person.isEmpty()
-                ? AccountStatus.NOBODY
-                : new AccountStatus(
-                        person,
-                        currentRefusal(run, account, rooms),
-                        run.hasChangedAnything()
-                                ? Optional.empty()
-                                : notifier.chatForAccounts(account.chat())
-                                        .flatMap(chat -> notifier.whyPlanUnreadable(run, chat.chat())));
+        if (person.isEmpty()) {
+            return AccountStatus.NOBODY;
+        }
+        var refusal = currentRefusal(run, account, rooms);
+        var chat = notifier.chatForAccounts(account.chat()).filter(_ -> !run.hasChangedAnything());
+        return new AccountStatus(person, refusal, chat.flatMap(own -> notifier.whyPlanUnreadable(run, own.chat())));
     }
 
     /// Returns the facts for a vote: everything about the voter, and only what the configuration knows about the
     /// others. So a chat that is down does not block a vote from another chat.
     public ConsentFacts collectFacts(RunProgress run, List<String> rooms, IncomingMessage incoming) {
         var voters = new HashMap<>(configuredFacts(run).voters());
-        voters.put(
-                incoming.account().toString(),
-                lookUpSender(
-                        incoming,
-                        notifier.whyPlanUnreadable(run, incoming.place().chat())));
+        var unread = notifier.whyPlanUnreadable(run, incoming.place().chat());
+        voters.put(incoming.account().toString(), lookUpSender(incoming, unread));
         return new ConsentFacts(
                 lookUpAsker(run, rooms, Set.of(incoming.account().chat())), voters);
     }
@@ -125,9 +119,9 @@ public record ApproverVerifier(People people, Notifier notifier) {
     /// Returns only what the configuration knows. The configuration is read at startup.
     public ConsentFacts configuredFacts(RunProgress run) {
         var voters = new HashMap<String, AccountStatus>();
-        run.votes()
-                .forEach(vote -> voters.put(
-                        vote.account(), withoutLookup(people.findByAccount(People.Account.of(vote.account())))));
+        for (var vote : run.votes()) {
+            voters.put(vote.account(), withoutLookup(people.findByAccount(People.Account.of(vote.account()))));
+        }
         return new ConsentFacts(withoutLookup(currentAsker(run.request())), voters);
     }
 

@@ -39,10 +39,8 @@ record DependentUnitRestorer(
     String restore() throws InterruptedException {
         var words = new StringBuilder();
         for (var number = progress.verified() + 1; number <= progress.stepCount(); number++) {
-            var start = plan().step(number)
-                    .action()
-                    .as(Action.StartDependents.class)
-                    .filter(action -> wasStopped(action.host()));
+            var action = plan().step(number).action();
+            var start = action.as(Action.StartDependents.class).filter(planned -> wasStopped(planned.host()));
             if (start.isPresent()) {
                 words.append(restore(Mark.forward(number), start.get()));
             }
@@ -63,11 +61,8 @@ record DependentUnitRestorer(
         var isDown = etcd.get().stopped() && !etcd.get().awaitsManifest();
         if (!isDown && !check.findMissingUnits(seen).isEmpty()) {
             var wait = new PollTimer(clock, TIMEOUT);
-            var isSent = tryAction(
-                    mark,
-                    "starting " + String.join(", ", units),
-                    new Action.StartDependents(host, units, List.of()),
-                    seen);
+            var start = new Action.StartDependents(host, units, List.of());
+            var isSent = tryAction(mark, "starting " + String.join(", ", units), start, seen);
             seen = observer.observeAll();
             while (isSent && !check.findMissingUnits(seen).isEmpty() && wait.hasTimeLeft()) {
                 wait.pause();
@@ -75,16 +70,15 @@ record DependentUnitRestorer(
             }
         }
         var missing = check.findMissingUnits(seen);
-        return (missing.isEmpty()
-                        ? " Running on " + host + ": " + String.join(", ", units) + "."
-                        : " Not running on " + host + ": " + String.join(", ", missing)
-                                + (isDown
-                                        ? ". Once etcd runs there, and not before, type `systemctl start "
-                                        : ". To see why, type there `systemctl status ")
-                                + String.join(" ", missing) + "`.")
-                + (isDown && !etcd.get().masked() && !isHostUnchanged(host, seen)
-                        ? maskEtcd(mark, host, etcd.get().name(), seen)
-                        : "");
+        var advice = isDown
+                ? ". Once etcd runs there, and not before, type `systemctl start "
+                : ". To see why, type there `systemctl status ";
+        var state = missing.isEmpty()
+                ? " Running on " + host + ": " + String.join(", ", units) + "."
+                : " Not running on " + host + ": " + String.join(", ", missing) + advice + String.join(" ", missing)
+                        + "`.";
+        var needsMask = isDown && !etcd.get().masked() && !isHostUnchanged(host, seen);
+        return state + (needsMask ? maskEtcd(mark, host, etcd.get().name(), seen) : "");
     }
 
     /// Keeps the restart of a dependent unit from starting an etcd that the abort leaves stopped.

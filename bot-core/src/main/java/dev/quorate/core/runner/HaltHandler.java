@@ -21,6 +21,7 @@ import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.recording.OpenRuns;
@@ -35,6 +36,7 @@ import dev.quorate.core.run.StateDrift;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,12 +65,8 @@ record HaltHandler(
         var quote = LogQuote.quoteFromRun(recorder.entries(run), progress.mark())
                 .or(() -> LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)))
                 .orElse("");
-        return handOver(
-                Sentences.joinLines(
-                        progress.mark() + " failed: " + Sentences.withFullStop(progress.last()) + quote,
-                        HaltedRunText.of(progress)),
-                !hopeless,
-                step);
+        var failure = progress.mark() + " failed: " + Sentences.withFullStop(progress.last()) + quote;
+        return handOver(Sentences.joinLines(failure, HaltedRunText.of(progress)), !hopeless, step);
     }
 
     /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not
@@ -80,16 +78,15 @@ record HaltHandler(
         var host = step.effects().host();
         var canSpareMember = seen.health() instanceof ClusterHealth.Clear clear
                 && clear.quorum().failureTolerance() > 0;
+        var isOutOfReach = host.filter(at -> seen.facts(at).isEmpty()).isPresent();
+        Predicate<Step> sharesHost =
+                skipped -> isOutOfReach && skipped.effects().host().equals(host);
+        Predicate<Step> needsQuorum = skipped -> !canSpareMember
+                && wasRefusedUntried()
+                && step.risk() != Risk.DISASTER
+                && skipped.risk() != Risk.DISASTER;
         return progress.mark().isUndo()
-                && progress.left().stream()
-                        .map(plan::step)
-                        .anyMatch(skipped ->
-                                (host.filter(at -> seen.facts(at).isEmpty()).isPresent()
-                                                && skipped.effects().host().equals(host))
-                                        || (!canSpareMember
-                                                && wasRefusedUntried()
-                                                && step.risk() != Risk.DISASTER
-                                                && skipped.risk() != Risk.DISASTER));
+                && progress.left().stream().map(plan::step).anyMatch(sharesHost.or(needsQuorum));
     }
 
     /// Several steps may have the same undo, such as the removal of the member that they added, started and promoted.
@@ -127,12 +124,8 @@ record HaltHandler(
                 return false;
             }
             // Clients write again, and nobody has approved the loss of that.
-            recorder.append(
-                    run,
-                    new RunEvent.Failed(
-                            progress.mark(),
-                            "the cluster has a quorum again, and this plan is for one without",
-                            false));
+            var failure = "the cluster has a quorum again, and this plan is for one without";
+            recorder.append(run, new RunEvent.Failed(progress.mark(), failure, false));
             return abortRun();
         }
 
@@ -145,10 +138,8 @@ record HaltHandler(
             return halt(progress, why);
         }
         var retryCanWork = !StateDrift.isPermanent(strange) && !hasFallenBack;
-        return handOver(
-                Sentences.joinLines(why, HaltedRunText.of(progress)),
-                retryCanWork,
-                diagnose(progress, seen, retryCanWork));
+        var text = Sentences.joinLines(why, HaltedRunText.of(progress));
+        return handOver(text, retryCanWork, diagnose(progress, seen, retryCanWork));
     }
 
     /// Whether the bot has been away since the run last acted.
@@ -173,10 +164,8 @@ record HaltHandler(
         var read = new Observer(clock)
                 .observe(cluster, new Purpose.MoreDetails(seen), Set.of(Detail.ALL_STORED_DATA, Detail.CAUSES));
         var known = past.addPast(read, cluster.inventory());
-        var advice = new Advisor(
-                        planners.apply(cluster.inventory()),
-                        known.with(known.exam().beside(List.of(halting))))
-                .advise();
+        var halted = known.with(known.exam().beside(List.of(halting)));
+        var advice = new Advisor(planners.apply(cluster.inventory()), halted).advise();
         var causes = advice.findings().stream()
                 .filter(finding -> finding.matters()
                         && !Findings.isOwnRun(finding)
@@ -189,12 +178,10 @@ record HaltHandler(
             recorder.append(run, new RunEvent.Diagnosed(causes));
         }
 
-        var isUsual = advice.nextStep().stream().allMatch(Cure.Command.class::isInstance)
-                && (!retryCanWork
-                        || (causes.isEmpty()
-                                && advice.nextStep().stream()
-                                        .limit(1)
-                                        .anyMatch(cure -> cure.isCommand(BotCommand.retry(halting)))));
+        var cures = advice.nextStep();
+        var beginsWithRetry = !cures.isEmpty() && cures.getFirst().isCommand(BotCommand.retry(halting));
+        var isUsual = cures.stream().allMatch(Cure.Command.class::isInstance)
+                && (!retryCanWork || (causes.isEmpty() && beginsWithRetry));
         return isUsual ? "" : "\n" + FindingText.inOneText(advice.rows());
     }
 
@@ -224,9 +211,8 @@ record HaltHandler(
         var text = Sentences.joinLines(
                 why + HaltedRunText.warnOfStoppedKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
                 abort.isEmpty() ? "`abort` ends the run." : abort);
-        recorder.append(
-                run,
-                new RunEvent.NeedsPerson(text + nextStep, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
+        var choices = retryCanWork ? List.of("retry", "abort") : List.of("abort");
+        recorder.append(run, new RunEvent.NeedsPerson(text + nextStep, choices));
         return false;
     }
 

@@ -55,11 +55,9 @@ final class JournalOverflow implements AutoCloseable {
     }
 
     Batch take() {
-        var received = new Batch(
-                Stream.concat(remarks.stream(), last.stream())
-                        .map(line -> TextEscaper.truncate(line, LONGEST_SHOWN))
-                        .toList(),
-                file.cutSlice());
+        var shown =
+                Stream.concat(remarks.stream(), last.stream()).map(line -> TextEscaper.truncate(line, LONGEST_SHOWN));
+        var received = new Batch(shown.toList(), file.cutSlice());
         remarks.clear();
         last.clear();
         notBefore = System.nanoTime() + BETWEEN.toNanos();

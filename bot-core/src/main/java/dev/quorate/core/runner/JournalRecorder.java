@@ -33,8 +33,8 @@ final class JournalRecorder implements AutoCloseable {
         if (!mark.isUndo() && effects.starts().isPresent() && listening.isEmpty()) {
             followed = effects.host();
             errors = new PublishErrorAnnotator();
-            listening = Optional.of(new JournalBatcher(
-                    hosts, followed.orElseThrow(), effects.starts().get().unit(), () -> spool.create(run)));
+            var unit = effects.starts().get().unit();
+            listening = Optional.of(new JournalBatcher(hosts, followed.orElseThrow(), unit, () -> spool.create(run)));
         }
     }
 

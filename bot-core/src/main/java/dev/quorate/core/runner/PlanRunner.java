@@ -71,13 +71,9 @@ final class PlanRunner {
             parkForShutdown();
         } catch (AuditRecord.StoreException e) {
             LOG.error("run {} is halted: its record cannot be written", run, e);
-            recorder.reportFailure(
-                    run,
-                    "Run " + run
-                            + " is halted, because its record cannot be written: "
-                            + e.getMessage()
-                            + ". I run nothing that is not on record. Once that is fixed, the run continues within a"
-                            + " minute.");
+            var text = "Run " + run + " is halted, because its record cannot be written: " + e.getMessage()
+                    + ". I run nothing that is not on record. Once that is fixed, the run continues within a minute.";
+            recorder.reportFailure(run, text);
         } catch (RuntimeException e) {
             LOG.error("run {} met a bug", run, e);
             var _ = halts.handOver(
@@ -91,17 +87,9 @@ final class PlanRunner {
         var objection = NextRunAction.of(progress) instanceof NextRunAction.EndRollback
                 ? Optional.<String>empty()
                 : approvers.findObjection(progress, cluster.inventory().rooms());
-        objection.ifPresent(why -> haltOrVoid(progress, why));
+        objection.ifPresent(why -> halts.halt(progress, why));
         passed = progress.sequence();
         return objection.isEmpty();
-    }
-
-    private void haltOrVoid(RunProgress progress, String why) {
-        if (!progress.hasChangedAnything()) {
-            closeRun(RunState.VOID, why + " Nothing was changed. Ask again for a new plan.");
-        } else {
-            var _ = halts.handOver(Sentences.joinLines(why, HaltedRunText.of(progress)));
-        }
     }
 
     /// Repeats the check right before the first change, if anything has happened since execution began.
@@ -126,11 +114,9 @@ final class PlanRunner {
             case NextRunAction.VerifyStep(var mark) -> isRetry ? steps.verifyAfterRetry(mark) : steps.verify(mark);
             case NextRunAction.ResolveUnknown(var mark) -> steps.resolveUnknown(mark);
             case NextRunAction.Stop _ -> {
-                recorder.append(
-                        run,
-                        new RunEvent.Stopped(Sentences.joinLines(
-                                HaltedRunText.of(progress) + HaltedRunText.warnOfStoppedKubelets(progress),
-                                HaltedRunText.describeFirstAbort(progress))));
+                var state = HaltedRunText.of(progress) + HaltedRunText.warnOfStoppedKubelets(progress);
+                var text = Sentences.joinLines(state, HaltedRunText.describeFirstAbort(progress));
+                recorder.append(run, new RunEvent.Stopped(text));
                 yield false;
             }
             case NextRunAction.AskPerson(var mark) when isReasonGone(progress, mark) -> halts.abortRun();
@@ -183,12 +169,11 @@ final class PlanRunner {
     private boolean finishAbort(RunProgress progress) throws InterruptedException {
         var seen = observeWithData();
         var stopped = steps.findLeftStopped(progress, seen);
-        var dependents = steps.restoreDependents(
-                progress,
-                () -> progress.phase() != RunProgress.StepPhase.GIVEN_UP
-                        && approvers
-                                .findObjection(progress, cluster.inventory().rooms())
-                                .isEmpty());
+        BooleanSupplier mayAct = () -> progress.phase() != RunProgress.StepPhase.GIVEN_UP
+                && approvers
+                        .findObjection(progress, cluster.inventory().rooms())
+                        .isEmpty();
+        var dependents = steps.restoreDependents(progress, mayAct);
         return closeRun(
                 isVoid(progress) ? RunState.VOID : RunState.FAILED,
                 Sentences.joinLines(

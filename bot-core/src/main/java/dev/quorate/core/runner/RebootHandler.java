@@ -142,16 +142,14 @@ final class RebootHandler {
             return false;
         }
         var step = plan.step(number);
+        var repeat = new RebootRecovery.RepeatedStep(number, step.before(), step.action(), step.after());
         return step.effects().quorum() instanceof Change.MoveLeader(var from, _)
                 && health.leader().equals(from)
                 && new StepAttempt(plan, Mark.forward(number))
                         .findObjection(seen)
                         .isEmpty()
                 && ++tries <= MOST_BOOTS
-                && repeatStep(
-                                progress,
-                                new RebootRecovery.RepeatedStep(number, step.before(), step.action(), step.after()))
-                        .isEmpty();
+                && repeatStep(progress, repeat).isEmpty();
     }
 
     private static String joinHosts(List<RebootRecovery> reboots) {
@@ -180,8 +178,8 @@ final class RebootHandler {
         recorder.append(run, new RunEvent.Repeated(progress.mark(), repeat.step()));
         var actions = List.of(repeat.action());
         observer.beforeActions(actions);
-        var result = executor.execute(
-                progress.mark(), actions, seen, plan.focus(), Duration.ofSeconds(step.waitSeconds()), _ -> true);
+        var deadline = Duration.ofSeconds(step.waitSeconds());
+        var result = executor.execute(progress.mark(), actions, seen, plan.focus(), deadline, _ -> true);
         return switch (result) {
             case ActionExecutor.Sent(var actionResult) -> awaitVerified(repeat, actionResult);
             case ActionExecutor.Blocked blocked ->
@@ -228,17 +226,11 @@ final class RebootHandler {
     private static boolean stopsListedMember(
             RunProgress progress, RebootRecovery.RepeatedStep repeat, ClusterState seen) {
         var effects = repeat.action().effects();
+        var running = effects.host().flatMap(seen::unit).filter(HostView.UnitFacts::running);
+        var member = effects.host().flatMap(seen::wal).map(log -> log.member().hex());
         return effects.stops()
-                && effects.host()
-                        .flatMap(seen::unit)
-                        .filter(HostView.UnitFacts::running)
-                        .isPresent()
-                && effects.host()
-                        .flatMap(seen::facts)
-                        .flatMap(HostView.Facts::data)
-                        .flatMap(HostView.DataDirectory::wal)
-                        .flatMap(log -> progress.baseline().member(log.member().hex()))
-                        .isPresent();
+                && running.isPresent()
+                && member.flatMap(progress.baseline()::member).isPresent();
     }
 
     private static boolean mayHoldKeys(HostView.DataDirectory data) {

@@ -97,12 +97,9 @@ public final class RunQueue {
     /// run that is under way still continues to its end, or stalls at the first event that does not fit on the
     /// disk.
     public Optional<Refusal> whyCannotStart() {
-        return whyBusy()
-                .or(() -> findDiskShortage()
-                        .map(why -> new Refusal(
-                                "I did not start anything in " + name() + ".",
-                                why + ".",
-                                "Free space there, then ask again. `preview` and questions still work.")));
+        var what = "I did not start anything in " + name() + ".";
+        var instead = "Free space there, then ask again. `preview` and questions still work.";
+        return whyBusy().or(() -> findDiskShortage().map(why -> new Refusal(what, why + ".", instead)));
     }
 
     /// Returns a text, without a final period, if the disk is nearly full or its free space is unknown.

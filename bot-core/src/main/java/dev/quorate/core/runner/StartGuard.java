@@ -36,8 +36,8 @@ record StartGuard(
         var start = toStartRequest(mark, action);
         // A new member has no data to read, so the step's own observation is enough to let it through.
         if (start.kind() == StartRequest.Kind.NEW_MEMBER
-                && current.filter(seen -> StartGate.judge(start, seen) instanceof StartVerdict.Safe)
-                        .isPresent()) {
+                && current.isPresent()
+                && StartGate.judge(start, current.get()) instanceof StartVerdict.Safe) {
             return Optional.empty();
         }
         var wait = new PollTimer(clock, FACT_TIMEOUT);
@@ -64,9 +64,7 @@ record StartGuard(
 
     private Optional<StartVerdict> askGate(Mark mark, Action action, StartRequest start) throws InterruptedException {
         var seen = observer.observeAll();
-        if (seen.unit(start.host())
-                .filter(unit -> !action.effects().startsEtcdOf(unit))
-                .isPresent()) {
+        if (!seen.unit(start.host()).stream().allMatch(action.effects()::startsEtcdOf)) {
             return Optional.empty();
         }
         var read = withPast.apply(observer.withAllData(seen));

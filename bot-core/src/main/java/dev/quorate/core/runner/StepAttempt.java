@@ -121,14 +121,12 @@ record StepAttempt(Plan plan, Mark mark) {
     /// A recovery or a restore may begin by stopping members that answer under another id than the one that it ends
     /// with. The undo of a restore brings that id back.
     private boolean isApproved(ClusterId id) {
-        return id.equals(plan.clusterId())
-                || ((id.hex().equals(plan.fingerprint().facts().get("cluster"))
-                                || !plan.splitSides().isEmpty())
-                        && plan.steps().subList(0, mark.step()).stream()
-                                .noneMatch(step -> step.effects().quorum() instanceof Change.StandAlone
-                                        || (plan.makesItAnew()
-                                                && !mark.isUndo()
-                                                && step.effects().runsUnit())));
+        var mayAnswerAtStart = id.hex().equals(plan.fingerprint().facts().get("cluster"))
+                || !plan.splitSides().isEmpty();
+        Predicate<Effects> startsPlannedId = effects -> effects.quorum() instanceof Change.StandAlone
+                || (plan.makesItAnew() && !mark.isUndo() && effects.runsUnit());
+        var soFar = plan.steps().stream().limit(mark.step()).map(Step::effects);
+        return id.equals(plan.clusterId()) || (mayAnswerAtStart && soFar.noneMatch(startsPlannedId));
     }
 
     private Check postcondition() {
@@ -154,24 +152,20 @@ record StepAttempt(Plan plan, Mark mark) {
             return Optional.of("the cluster has a quorum with members that do not answer me, and "
                     + effects().host().orElseThrow() + " may be one of them");
         }
-        return seen.health() instanceof ClusterHealth.Clear health
-                ? Guard.objection(
-                                ResolvedCall.guardedChange(actions(seen).getFirst(), health),
-                                health.disarmed(Alarm.Kind.NOSPACE),
-                                ownPeerUrl(health))
-                        .map(objection -> withoutPeriod(objection.why()))
-                : Optional.of("I cannot see the cluster clearly right now");
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return Optional.of("I cannot see the cluster clearly right now");
+        }
+        var change = ResolvedCall.guardedChange(actions(seen).getFirst(), health);
+        return Guard.objection(change, health.disarmed(Alarm.Kind.NOSPACE), ownPeerUrl(health))
+                .map(objection -> withoutPeriod(objection.why()));
     }
 
     private boolean mayStopHiddenVoter(ClusterState seen) {
+        var running = effects().host().flatMap(seen::unit).filter(UnitFacts::running);
         return effects().stops()
                 && seen.health() instanceof ClusterHealth.Clear health
                 && !health.quorum().holds()
-                && effects()
-                        .host()
-                        .flatMap(seen::unit)
-                        .filter(UnitFacts::running)
-                        .isPresent();
+                && running.isPresent();
     }
 
     private static String withoutPeriod(String sentence) {
@@ -276,12 +270,10 @@ record StepAttempt(Plan plan, Mark mark) {
     /// Reports that the unit was started, although the step is not verified: a started unit does not mean that its
     /// member answers. A unit in a crash loop counts as started.
     Optional<String> describeStartedUnit(ClusterState seen) {
+        var running = effects().host().flatMap(seen::unit).filter(unit -> unit.mainPid() > 0 || unit.crashLoops());
         return effects()
                 .starts()
-                .flatMap(start -> effects()
-                        .host()
-                        .flatMap(seen::unit)
-                        .filter(unit -> unit.name().equals(start.unit()) && (unit.mainPid() > 0 || unit.crashLoops()))
-                        .map(_ -> start.unit() + " was started"));
+                .flatMap(start -> running.map(UnitFacts::name).filter(start.unit()::equals))
+                .map(name -> name + " was started");
     }
 }

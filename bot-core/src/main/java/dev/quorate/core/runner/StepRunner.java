@@ -202,10 +202,8 @@ public final class StepRunner implements AutoCloseable {
     boolean verifyAfterRetry(Mark mark) throws InterruptedException {
         var effects = moveTo(mark).action().effects();
         var seen = observer.observeAgain();
-        var ended = effects.starts()
-                .flatMap(_ -> effects.host())
-                .flatMap(seen::unit)
-                .filter(UnitFacts::stopped);
+        var started = effects.starts().flatMap(_ -> effects.host());
+        var ended = started.flatMap(seen::unit).filter(UnitFacts::stopped);
         return ended.isPresent()
                 ? recordAndContinue(new RunEvent.NotDone(mark, ended.get().name() + " is not running"))
                 : verify(mark);
@@ -285,9 +283,8 @@ public final class StepRunner implements AutoCloseable {
                     clearSince = attempt.isObservable(seen)
                             ? clearSince.or(() -> Optional.of(clock.elapsed()))
                             : Optional.empty();
-                    if (clearSince
-                            .filter(clear -> clock.elapsed().compareTo(clear.plus(attempt.notDoneAfter(seen))) >= 0)
-                            .isPresent()) {
+                    var notDoneAt = clearSince.map(clear -> clear.plus(attempt.notDoneAfter(seen)));
+                    if (notDoneAt.isPresent() && clock.elapsed().compareTo(notDoneAt.get()) >= 0) {
                         var started = attempt.describeStartedUnit(seen);
                         return started.isPresent()
                                 ? recordAndContinue(new RunEvent.Acted(mark, List.of(started.get())))
@@ -316,10 +313,8 @@ public final class StepRunner implements AutoCloseable {
     private boolean retryOrFail(Mark mark, String why) {
         var progress = recorder.progress(run);
         if (new StepAttempt(plan, mark).blocksMember() && wasCallInterrupted()) {
-            return recordAndContinue(new RunEvent.Failed(
-                    mark,
-                    "the defragmentation broke off: " + why + ". Read etcd's log there before you `retry`",
-                    false));
+            var failure = "the defragmentation broke off: " + why + ". Read etcd's log there before you `retry`";
+            return recordAndContinue(new RunEvent.Failed(mark, failure, false));
         }
         if (progress.misses() + 1 < TRIES) {
             return recordAndContinue(new RunEvent.NotDone(mark, why));
@@ -486,9 +481,8 @@ public final class StepRunner implements AutoCloseable {
     /// A renewal also asks the members from their own hosts, where the bot's certificate plays no part.
     private Quorum quorumOnHosts(ClusterState seen) {
         var voters = plan.start().quorum().voters();
-        var quorum = new Quorum(
-                voters,
-                Math.min(voters, seen.exam().certificates().healthyHosts().size()));
+        var healthy = seen.exam().certificates().healthyHosts().size();
+        var quorum = new Quorum(voters, Math.min(voters, healthy));
         return quorum.holds() ? quorum : new Quorum(0, 0);
     }
 

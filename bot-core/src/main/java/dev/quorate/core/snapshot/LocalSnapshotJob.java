@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
@@ -64,9 +64,7 @@ final class LocalSnapshotJob {
     void tellIfOverdue(Duration busySince) {
         var late = clock.elapsed().minus(Collections.max(List.of(due, busySince)));
         if (late.compareTo(BUSY) > 0) {
-            notifier.reportFault(
-                    SnapshotScheduleState.Fault.LATE,
-                    "my work on snapshots has taken more than " + Amounts.roughly(BUSY));
+            notifier.reportFault(Fault.LATE, "my work on snapshots has taken more than " + Amounts.roughly(BUSY));
         }
     }
 
@@ -87,13 +85,12 @@ final class LocalSnapshotJob {
             }
             recordHolds();
             prune(cancel);
-            notifier.reportRecovery(
-                    SnapshotScheduleState.Fault.FOLDER, notifier.text().folderWorks());
+            notifier.reportRecovery(Fault.FOLDER, notifier.text().folderWorks());
         } catch (Cancellation.Preempted e) {
             LOG.debug("the snapshots of {} wait: {}", ports.cluster(), e.getMessage());
         } catch (IOException e) {
             pause = schedule.retryDelay();
-            notifier.reportFault(SnapshotScheduleState.Fault.FOLDER, IoErrorText.describe(e));
+            notifier.reportFault(Fault.FOLDER, IoErrorText.describe(e));
         }
         next = failingSince.isPresent()
                 ? clock.elapsed().plus(schedule.retryDelay())
@@ -122,8 +119,7 @@ final class LocalSnapshotJob {
             LOG.info("saved {}: {} bytes, revision {}", taken.path(), taken.bytes(), taken.revision());
             failingSince = Optional.empty();
             due = clock.elapsed().plus(schedule.every());
-            notifier.reportRecovery(
-                    SnapshotScheduleState.Fault.LATE, notifier.text().backOnSchedule(taken));
+            notifier.reportRecovery(Fault.LATE, notifier.text().backOnSchedule(taken));
             return true;
         } catch (IOException e) {
             LOG.info("no snapshot of {} yet: {}", ports.cluster(), IoErrorText.describe(e));
@@ -132,7 +128,7 @@ final class LocalSnapshotJob {
             var late = Collections.max(
                     List.of(began.minus(failingSince.orElseThrow()), untilDue().negated()));
             if (late.compareTo(schedule.gracePeriod()) >= 0 && !(e instanceof SnapshotScheduler.ShuttingDown)) {
-                notifier.reportFault(SnapshotScheduleState.Fault.LATE, IoErrorText.describe(e));
+                notifier.reportFault(Fault.LATE, IoErrorText.describe(e));
             }
             return false;
         }
@@ -158,11 +154,10 @@ final class LocalSnapshotJob {
         var snapshot = waiting.getFirst();
         var verdict = verifier.verify(snapshot, cancel);
         recordResult(snapshot, verdict.proof());
-        known.setFault(SnapshotScheduleState.Fault.RESTORE_TEST, verdict.hindrance());
-        verdict.hindrance().ifPresent(why -> notifier.reportFault(SnapshotScheduleState.Fault.RESTORE_TEST, why));
+        known.setFault(Fault.RESTORE_TEST, verdict.hindrance());
+        verdict.hindrance().ifPresent(why -> notifier.reportFault(Fault.RESTORE_TEST, why));
         if (verdict.proof().kind() == Proof.Kind.RESTORED) {
-            notifier.reportRecovery(
-                    SnapshotScheduleState.Fault.RESTORE_TEST, notifier.text().restoreTestWorks(snapshot));
+            notifier.reportRecovery(Fault.RESTORE_TEST, notifier.text().restoreTestWorks(snapshot));
         }
         if (verdict.proof().kind() != Proof.Kind.DAMAGED && snapshot.equals(all.getFirst())) {
             notifier.tellResolved(DAMAGED, notifier.text().snapshotIsGood(snapshot, verdict.proof()));
@@ -221,11 +216,8 @@ final class LocalSnapshotJob {
             known.updateMetadata(file, noted -> noted.fillGapsFrom(found.provenance()));
             var isNewHold = file.provenance().held().isEmpty()
                     && found.provenance().held().isPresent();
-            if (isNewHold
-                    && found.provenance()
-                            .keysLost()
-                            .map(losses::add)
-                            .orElse(file.provenance().maker() != Provenance.Maker.PLAN)) {
+            var keysLost = found.provenance().keysLost();
+            if (isNewHold && keysLost.map(losses::add).orElse(file.provenance().maker() != Provenance.Maker.PLAN)) {
                 notifier.tellRooms(notifier.text().snapshotHeld(found));
             }
         }

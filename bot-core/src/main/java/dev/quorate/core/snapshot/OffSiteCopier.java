@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.OffSiteStorage;
@@ -99,7 +99,7 @@ final class OffSiteCopier {
     }
 
     void reportFault(String why) {
-        notifier.reportFault(SnapshotScheduleState.Fault.COPY, storage.name() + ": " + why);
+        notifier.reportFault(Fault.COPY, storage.name() + ": " + why);
     }
 
     /// Copies one snapshot at most, so that no cluster's backlog delays the others.
@@ -114,8 +114,7 @@ final class OffSiteCopier {
             }
             failingSince = Optional.empty();
             waitingSince = Optional.empty();
-            notifier.reportRecovery(
-                    SnapshotScheduleState.Fault.COPY, notifier.text().copyWorks(storage));
+            notifier.reportRecovery(Fault.COPY, notifier.text().copyWorks(storage));
         } catch (Cancellation.Preempted e) {
             LOG.debug("the copies to {} wait: {}", storage.name(), e.getMessage());
         } catch (IOException e) {
@@ -217,10 +216,10 @@ final class OffSiteCopier {
             return;
         }
         checks.noteWritten(snapshot, known.listOffSite(calls, OffSiteCaller.SHORT, cancel));
-        if (known.offSiteCatalog()
+        var namesakes = known.offSiteCatalog()
                 .undamaged()
-                .noneMatch(copy -> copy.fileName().equals(snapshot.fileName())
-                        && copy.sha256().equals(snapshot.sha256()))) {
+                .filter(copy -> copy.fileName().equals(snapshot.fileName()));
+        if (namesakes.noneMatch(copy -> copy.sha256().equals(snapshot.sha256()))) {
             throw new IOException("it took " + snapshot.fileName() + ", and does not list it whole");
         }
         noteCopied(snapshot);

@@ -68,13 +68,10 @@ final class OffSiteVerifier {
                 .filter(copy -> copy.is(Proof.Kind.DAMAGED) && !notifier.hasTold(noticeKey(copy)))
                 .toList();
         if (!untold.isEmpty()) {
-            var isOnDisk = known.ports()
-                    .findSnapshot(untold.getFirst().fileName())
-                    .filter(file -> !file.is(Proof.Kind.DAMAGED))
-                    .isPresent();
-            notifier.tellOnceForAll(
-                    untold.stream().map(OffSiteVerifier::noticeKey).toList(),
-                    notifier.text().damagedCopy(untold.getFirst(), isOnDisk, untold.size() - 1));
+            var first = untold.getFirst();
+            var file = known.ports().findSnapshot(first.fileName()).filter(one -> !one.is(Proof.Kind.DAMAGED));
+            var keys = untold.stream().map(OffSiteVerifier::noticeKey).toList();
+            notifier.tellOnceForAll(keys, notifier.text().damagedCopy(first, file.isPresent(), untold.size() - 1));
         }
     }
 
@@ -126,13 +123,8 @@ final class OffSiteVerifier {
         } catch (OffSiteStorage.DamagedCopy e) {
             known.noteDamagedCopy(copy.fileName(), IoErrorText.describe(e));
             if (!e.mayOnlyLackItsKey()) {
-                known.ports()
-                        .storage()
-                        .writeMetadata(
-                                known.offSiteCatalog()
-                                        .findByName(copy.fileName())
-                                        .orElse(copy),
-                                cancel);
+                var damaged = known.offSiteCatalog().findByName(copy.fileName()).orElse(copy);
+                known.ports().storage().writeMetadata(damaged, cancel);
             }
             return false;
         }

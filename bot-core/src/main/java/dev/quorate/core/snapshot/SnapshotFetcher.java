@@ -108,10 +108,9 @@ final class SnapshotFetcher {
             var more = known.catalog().findByName(name).orElse(copy.get()).provenance();
             fetch(copy.get().with(copy.get().provenance().fillGapsFrom(more)), meanwhile);
         } else if (!copies.isEmpty() && file.isEmpty()) {
+            var searched = ports.folder().path() + " or in " + storage.get().name();
             return refusal(
-                    "There is no usable snapshot `" + name + "` in "
-                            + ports.folder().path() + " or in "
-                            + storage.get().name() + ".",
+                    "There is no usable snapshot `" + name + "` in " + searched + ".",
                     describeNewestCopies() + " Ask again with one of these names, or with `latest`.");
         }
         return READY;
@@ -140,9 +139,8 @@ final class SnapshotFetcher {
                     + storage.name() + ". The plan follows.");
             calls.call(OffSiteCaller.transferDeadline(copy), cancel, watched -> {
                 try (var bytes = storage.open(name, watched)) {
-                    ports.folder()
-                            .receive(
-                                    copy.with(copy.provenance().asFetched()), bytes, ports.cancelIfDiskLow(0, watched));
+                    var fetched = copy.with(copy.provenance().asFetched());
+                    ports.folder().receive(fetched, bytes, ports.cancelIfDiskLow(0, watched));
                 }
                 return true;
             });

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.OffSiteStorage;
@@ -31,7 +32,7 @@ final class SnapshotIndex {
     private final SnapshotPorts ports;
     private final Clock clock;
     private final Supplier<Lineage> lineage;
-    private final Map<SnapshotScheduleState.Fault, String> faults = new ConcurrentHashMap<>();
+    private final Map<Fault, String> faults = new ConcurrentHashMap<>();
     private final Map<String, Damage> damagedCopies = new ConcurrentHashMap<>();
     private final Set<String> uncountable = ConcurrentHashMap.newKeySet();
     /// Those of another bot may have come after these files, but not after any later one.
@@ -75,7 +76,7 @@ final class SnapshotIndex {
         return new SnapshotScheduleState(offSite, new HashMap<>(faults), notesWritten.get());
     }
 
-    void setFault(SnapshotScheduleState.Fault fault, Optional<String> why) {
+    void setFault(Fault fault, Optional<String> why) {
         why.ifPresentOrElse(clause -> faults.put(fault, clause), () -> faults.remove(fault));
     }
 
@@ -209,10 +210,9 @@ final class SnapshotIndex {
     }
 
     private synchronized void publishListing() {
-        offSite = Optional.of(new SnapshotScheduleState.OffSiteListing(
-                ports.storage().name(),
-                clock.now(),
-                listed.stream().map(this::withKnownDamage).toList()));
+        var copies = listed.stream().map(this::withKnownDamage).toList();
+        offSite = Optional.of(
+                new SnapshotScheduleState.OffSiteListing(ports.storage().name(), clock.now(), copies));
     }
 
     private Snapshot withKnownDamage(OffSiteStorage.ListedCopy copy) {

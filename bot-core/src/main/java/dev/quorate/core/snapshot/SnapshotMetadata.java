@@ -86,9 +86,8 @@ public final class SnapshotMetadata {
         known.agreement().ifPresent(found -> {
             set("voters", found.voters());
             set("voters.agreeing", found.agreeing());
-            set(
-                    "voters.differing",
-                    found.differing().stream().map(MemberId::hex).collect(Collectors.joining(",")));
+            var differing = found.differing().stream().map(MemberId::hex);
+            set("voters.differing", differing.collect(Collectors.joining(",")));
         });
     }
 
@@ -138,16 +137,13 @@ public final class SnapshotMetadata {
                     .map(member -> new Alarm(MemberId.parse(member).orElse(MemberId.NOBODY), Alarm.Kind.CORRUPT))
                     .stream()
                     .toList();
-            return readText("sha256")
-                    .filter(SHA_256.asMatchPredicate())
-                    .map(sha256 -> new Snapshot(
-                            readTime("time"),
-                            path,
-                            readNumber("bytes"),
-                            sha256,
-                            readNumber("revision"),
-                            alarms,
-                            readProvenance(unnamed)));
+            var sha256 = note.getProperty("sha256", "");
+            if (!SHA_256.matcher(sha256).matches()) {
+                return Optional.empty();
+            }
+            var known = readProvenance(unnamed);
+            return Optional.of(new Snapshot(
+                    readTime("time"), path, readNumber("bytes"), sha256, readNumber("revision"), alarms, known));
         } catch (IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }
@@ -157,28 +153,33 @@ public final class SnapshotMetadata {
         return new Provenance(
                 readText("maker").map(Provenance.Maker::valueOf).orElse(unnamed),
                 readText("cluster").flatMap(ClusterId::parse),
-                readText("hash")
-                        .map(_ -> new DataHash.Hashed(
-                                readNumber("hash.revision"), readNumber("hash.compacted"), readNumber("hash"))),
-                readText("proof")
-                        .map(kind -> new Proof(
-                                Proof.Kind.valueOf(kind),
-                                readTime("proof.time"),
-                                TextEscaper.escapeLine(note.getProperty("proof.detail", "its note says so")),
-                                readCount("proof.keys"),
-                                readCount("proof.keys.unleased"),
-                                readCount("proof.keys.permanent"))),
+                readText("hash").map(_ -> readHash()),
+                readText("proof").map(this::readTestResult),
                 readText("copy"),
                 readText("held").map(why -> TextEscaper.truncate(TextEscaper.escapeLabel(why), LONGEST_REASON)),
                 readOrigin(),
-                readText("keys")
-                        .map(_ -> new KeyCount(
-                                readNumber("revision"),
-                                readNumber("keys"),
-                                readCount("keys.unleased"),
-                                readCount("keys.permanent"))),
+                readText("keys").map(_ -> readKeyCount()),
                 readText("lost.revision")
                         .map(_ -> new Provenance.KeysLost(readNumber("lost.revision"), readTime("lost.time"))));
+    }
+
+    private DataHash.Hashed readHash() {
+        return new DataHash.Hashed(readNumber("hash.revision"), readNumber("hash.compacted"), readNumber("hash"));
+    }
+
+    private Proof readTestResult(String kind) {
+        return new Proof(
+                Proof.Kind.valueOf(kind),
+                readTime("proof.time"),
+                TextEscaper.escapeLine(note.getProperty("proof.detail", "its note says so")),
+                readCount("proof.keys"),
+                readCount("proof.keys.unleased"),
+                readCount("proof.keys.permanent"));
+    }
+
+    private KeyCount readKeyCount() {
+        return new KeyCount(
+                readNumber("revision"), readNumber("keys"), readCount("keys.unleased"), readCount("keys.permanent"));
     }
 
     private Provenance.Origin readOrigin() {

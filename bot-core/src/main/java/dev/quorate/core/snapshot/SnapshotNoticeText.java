@@ -4,14 +4,14 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.port.OffSiteStorage;
 
 /// What a cluster's rooms are told about its snapshots. `why` is always a clause.
 record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSchedule schedule) {
 
-    String describeFault(SnapshotScheduleState.Fault fault, String why) {
+    String describeFault(Fault fault, String why) {
         return switch (fault) {
             case LATE -> snapshotMissed(why);
             case COPY -> copyFailed(why);

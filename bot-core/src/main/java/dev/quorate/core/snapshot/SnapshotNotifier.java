@@ -1,6 +1,6 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
 import java.util.List;
@@ -31,14 +31,13 @@ final class SnapshotNotifier {
         text = new SnapshotNoticeText(known, known.ports(), schedule);
         toldKeys = new TreeSet<>(known.ports().folder().readMemo(SnapshotFolder.Memo.TOLD));
         // A restart ends no fault.
-        for (var fault : SnapshotScheduleState.Fault.values()) {
-            var start = fault == SnapshotScheduleState.Fault.COPY
-                    ? known.ports().offSiteStorage().map(place -> place.name() + ": ")
+        for (var fault : Fault.values()) {
+            var start = fault == Fault.COPY
+                    ? known.ports().offSiteStorage().map(storage -> storage.name() + ": ")
                     : Optional.of("");
+            var unresolved = start.filter(_ -> toldKeys.contains(faultKey(fault)));
             known.setFault(
-                    fault,
-                    start.filter(_ -> toldKeys.contains(faultKey(fault)))
-                            .map(words -> words + "it failed before my restart, and has not worked since"));
+                    fault, unresolved.map(words -> words + "it failed before my restart, and has not worked since"));
         }
     }
 
@@ -46,7 +45,7 @@ final class SnapshotNotifier {
         return text;
     }
 
-    synchronized void reportFault(SnapshotScheduleState.Fault fault, String why) {
+    synchronized void reportFault(Fault fault, String why) {
         known.setFault(fault, Optional.of(why));
         if (!toldKeys.contains(faultKey(fault))) {
             sayUnlessWatched(text.describeFault(fault, why));
@@ -58,14 +57,14 @@ final class SnapshotNotifier {
     /// This is news even to those who know that restore tests fail, since they now have to switch them on again.
     synchronized void reportSuspended(String why) {
         if (toldKeys.add(SUSPENDED)) {
-            toldKeys.remove(faultKey(SnapshotScheduleState.Fault.RESTORE_TEST));
+            toldKeys.remove(faultKey(Fault.RESTORE_TEST));
         }
-        reportFault(SnapshotScheduleState.Fault.RESTORE_TEST, why);
+        reportFault(Fault.RESTORE_TEST, why);
     }
 
-    synchronized void reportRecovery(SnapshotScheduleState.Fault fault, String words) {
+    synchronized void reportRecovery(Fault fault, String words) {
         known.setFault(fault, Optional.empty());
-        if (fault == SnapshotScheduleState.Fault.RESTORE_TEST) {
+        if (fault == Fault.RESTORE_TEST) {
             toldKeys.remove(SUSPENDED);
         }
         if (toldKeys.contains(faultKey(fault))) {
@@ -83,7 +82,7 @@ final class SnapshotNotifier {
         }
     }
 
-    private static String faultKey(SnapshotScheduleState.Fault fault) {
+    private static String faultKey(Fault fault) {
         return switch (fault) {
             case LATE -> "MISSED";
             case COPY -> "COPY";

@@ -3,6 +3,7 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Cancellation;
@@ -62,7 +63,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
             Predicate<ClusterName> isWatched,
             BiConsumer<ClusterName, String> rooms) {}
 
-    private record Cluster(SnapshotIndex known, SnapshotFetcher supply, Optional<ScheduledJobs> scheduled) {}
+    private record Cluster(SnapshotIndex known, SnapshotFetcher fetcher, Optional<ScheduledJobs> scheduled) {}
 
     private record ScheduledJobs(
             LocalSnapshotJob localJob, SnapshotNotifier notifier, Optional<OffSiteCopier> copier) {}
@@ -86,12 +87,9 @@ public final class SnapshotScheduler implements SnapshotProvider {
         nextCount = clock.elapsed();
         for (var ports : all) {
             var known = new SnapshotIndex(ports, clock, () -> context.lineage().apply(ports.cluster()));
-            clusters.put(
-                    ports.cluster(),
-                    new Cluster(
-                            known,
-                            new SnapshotFetcher(known, threads, this::requireLeadership),
-                            ports.schedule().map(schedule -> createScheduled(known, schedule))));
+            var fetcher = new SnapshotFetcher(known, threads, this::requireLeadership);
+            var jobs = ports.schedule().map(schedule -> createScheduled(known, schedule));
+            clusters.put(ports.cluster(), new Cluster(known, fetcher, jobs));
         }
     }
 
@@ -103,12 +101,9 @@ public final class SnapshotScheduler implements SnapshotProvider {
                 context.isWatched().test(name),
                 text -> context.rooms().accept(name, text));
         var localJob = new LocalSnapshotJob(known, schedule, this::snapshotsInUse, notifier);
-        return new ScheduledJobs(
-                localJob,
-                notifier,
-                known.ports()
-                        .offSiteStorage()
-                        .map(_ -> new OffSiteCopier(known, schedule, localJob, notifier, threads)));
+        var storage = known.ports().offSiteStorage();
+        var copier = storage.map(_ -> new OffSiteCopier(known, schedule, localJob, notifier, threads));
+        return new ScheduledJobs(localJob, notifier, copier);
     }
 
     /// Starts what is due, and waits for none of it. Call it about once a second, on one thread.
@@ -136,14 +131,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     private void runDiskWork() {
         try {
-            schedules()
-                    .filter(one -> one.localJob().isDue())
-                    .forEach(one -> runCatching(
-                            () -> {
-                                one.localJob().runPass(this::yieldToRuns);
-                                one.copier().ifPresent(OffSiteCopier::wakeIfNeeded);
-                            },
-                            () -> one.notifier().reportFault(SnapshotScheduleState.Fault.FOLDER, BROKE_OFF)));
+            schedules().filter(one -> one.localJob().isDue()).forEach(this::runLocalJob);
             if (isCountDue()) {
                 nextCount = clock.elapsed().plus(BETWEEN_COUNTS);
                 clusters.values().stream()
@@ -155,15 +143,21 @@ public final class SnapshotScheduler implements SnapshotProvider {
         }
     }
 
+    private void runLocalJob(ScheduledJobs jobs) {
+        Runnable work = () -> {
+            jobs.localJob().runPass(this::yieldToRuns);
+            jobs.copier().ifPresent(OffSiteCopier::wakeIfNeeded);
+        };
+        runCatching(work, () -> jobs.notifier().reportFault(Fault.FOLDER, BROKE_OFF));
+    }
+
     /// Without a schedule there is no restore test that would count them.
     private void countKeys(SnapshotIndex known) {
         try {
             known.countKeys(1, this::yieldToRuns);
         } catch (IOException e) {
-            LOG.debug(
-                    "the keys of a snapshot of {} were not counted",
-                    known.ports().cluster(),
-                    e);
+            var cluster = known.ports().cluster();
+            LOG.debug("the keys of a snapshot of {} were not counted", cluster, e);
         }
     }
 
@@ -242,7 +236,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
     public Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) {
         restores.incrementAndGet();
         try {
-            return Objects.requireNonNull(clusters.get(cluster)).supply().obtain(word, meanwhile);
+            return Objects.requireNonNull(clusters.get(cluster)).fetcher().obtain(word, meanwhile);
         } finally {
             restores.decrementAndGet();
         }

@@ -103,8 +103,8 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
                 .toList();
         var differingIds = differing.stream().map(Member::id).toList();
         var agreement = new MemberAgreement(agreeing.size(), voters.size(), differingIds);
-        return new Candidate(
-                view, hash, agreement, differing.stream().map(Member::where).toList());
+        var hosts = differing.stream().map(Member::where).toList();
+        return new Candidate(view, hash, agreement, hosts);
     }
 
     /// Compares only these two, so that a third member without a hash hides nothing.

@@ -99,8 +99,8 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     /// Retention needs the number of keys, to notice that somebody has deleted them.
     private Proof readOnlyResult(Snapshot snapshot, String why, Cancellation cancel) throws IOException {
         var keys = ports.tester().countKeys(snapshot, cancel);
-        return toResult(
-                Proof.Kind.READ, why, keys.stream().mapToLong(KeyCount::keys).findFirst(), keys);
+        var total = keys.stream().mapToLong(KeyCount::keys).findFirst();
+        return toResult(Proof.Kind.READ, why, total, keys);
     }
 
     private Proof toResult(Proof.Kind kind, String detail, OptionalLong keys, Optional<KeyCount> inFile) {
@@ -116,9 +116,8 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     private Verdict judgeRestored(Snapshot snapshot, RestoreTester.Served served, Cancellation cancel)
             throws IOException {
         if (served.revision() < snapshot.revision()) {
-            return verdict(
-                    Proof.Kind.DAMAGED,
-                    "restored, it has revision " + served.revision() + " and not " + snapshot.revision());
+            var why = "restored, it has revision " + served.revision() + " and not " + snapshot.revision();
+            return verdict(Proof.Kind.DAMAGED, why);
         }
         var source = snapshot.provenance().hash();
         var comparable = source.flatMap(

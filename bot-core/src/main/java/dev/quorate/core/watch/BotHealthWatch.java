@@ -28,10 +28,8 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
     BotHealthWatch(WatchedRoom room, Watch.SharedParts sharedParts) {
         this.room = room;
         this.sharedParts = sharedParts;
-        faultEscalator = new FaultEscalator(
-                new IncidentNotifier("bot/" + room.name(), "", List.of(room.name()), Set.of(), sharedParts),
-                this,
-                sharedParts.every());
+        var notifier = new IncidentNotifier("bot/" + room.name(), "", List.of(room.name()), Set.of(), sharedParts);
+        faultEscalator = new FaultEscalator(notifier, this, sharedParts.every());
     }
 
     String room() {
@@ -55,20 +53,16 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
                     IncidentTopic.PAGING, new ActiveFault(Map.of(IncidentTopic.PAGING.name(), wait), "", Urgency.NONE));
         }
         var clock = sharedParts.clock();
-        var _ = faultEscalator.evaluate(new FaultEscalator.Round(
-                faults,
-                topic -> !topic.equals(IncidentTopic.PAGING) || known.size() == pagers.size(),
-                topic -> !topic.equals(IncidentTopic.PAGING)
-                        && late.stream()
-                                .allMatch(name ->
-                                        sharedParts.quiets().quietUntil(name).isPresent()),
-                clock.elapsed(),
-                clock.now()));
+        Predicate<IncidentTopic> judged = topic -> !topic.equals(IncidentTopic.PAGING) || known.size() == pagers.size();
+        Predicate<IncidentTopic> muted = topic -> !topic.equals(IncidentTopic.PAGING)
+                && late.stream()
+                        .allMatch(name -> sharedParts.quiets().quietUntil(name).isPresent());
+        var _ = faultEscalator.evaluate(new FaultEscalator.Round(faults, judged, muted, clock.elapsed(), clock.now()));
     }
 
     @Override
-    public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain faultToExplain) {
-        var rows = faultToExplain.topic().equals(IncidentTopic.PAGING)
+    public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain subject) {
+        var rows = subject.topic().equals(IncidentTopic.PAGING)
                 ? List.of(
                         Report.Row.headline("I cannot page anybody, because Alertmanager does not take my alerts."),
                         Report.Row.quote(pagerFailure),
@@ -80,7 +74,7 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
                         Report.Row.text("I may tell of an outage later than usual."),
                         Report.Row.text("Unless my log shows an error, my own machine is short of CPU. "
                                 + SlowBotDetector.CURE));
-        return Optional.of(FaultExplanation.of(faultToExplain.fault(), Report.of(rows)));
+        return Optional.of(FaultExplanation.of(subject.fault(), Report.of(rows)));
     }
 
     @Override

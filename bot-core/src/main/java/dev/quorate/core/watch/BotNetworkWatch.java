@@ -42,12 +42,10 @@ final class BotNetworkWatch {
         if (!isSilent) {
             silent.remove(cluster);
         } else if (!silent.containsKey(cluster)) {
+            var sinceLast = clock.elapsed().minus(lastJoined);
             if (silent.isEmpty()) {
                 wave = FaultKeys.SILENCE;
-            } else if (clock.elapsed()
-                            .minus(lastJoined)
-                            .compareTo(settings.every().multipliedBy(2))
-                    > 0) {
+            } else if (sinceLast.compareTo(settings.every().multipliedBy(2)) > 0) {
                 wave = FaultKeys.SILENCE + "/" + clock.now();
             }
             lastJoined = clock.elapsed();
@@ -70,10 +68,8 @@ final class BotNetworkWatch {
 
         RoomWatch(WatchedRoom room, Watch.SharedParts sharedParts) {
             clusters = room.clusters();
-            faultEscalator = new FaultEscalator(
-                    new IncidentNotifier(room.name(), "", List.of(room.name()), room.groups(), sharedParts),
-                    this,
-                    settings.every());
+            var notifier = new IncidentNotifier(room.name(), "", List.of(room.name()), room.groups(), sharedParts);
+            faultEscalator = new FaultEscalator(notifier, this, settings.every());
         }
 
         void runRound() throws InterruptedException {
@@ -90,7 +86,7 @@ final class BotNetworkWatch {
         }
 
         @Override
-        public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain faultToExplain) {
+        public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain subject) {
             var names = cutOff.stream().limit(NAMED).map(ClusterName::value).collect(Collectors.joining(", "))
                     + (cutOff.size() > NAMED ? " and " + (cutOff.size() - NAMED) + " more" : "");
             var next = "diagnose on " + cutOff.getFirst();
@@ -103,7 +99,7 @@ final class BotNetworkWatch {
                     Report.Row.command(next));
             rows.addAll(nextStep);
             return Optional.of(
-                    FaultExplanation.of(faultToExplain.fault(), Report.of(rows).offering(List.of(next)))
+                    FaultExplanation.of(subject.fault(), Report.of(rows).offering(List.of(next)))
                             .withNextStep(nextStep));
         }
 

@@ -66,12 +66,8 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         background = new BackgroundObserver(cluster, around, history, sharedParts.pacing(), sharedParts.threads());
         faultDiagnoser = new FaultDiagnoser(cluster, sharedParts, background);
         alerts = new FiringAlertStore(name(), around);
-        incidentNotifier = new IncidentNotifier(
-                name().value(),
-                name().value(),
-                inventory.rooms(),
-                sharedParts.settings().onCall().getOrDefault(name(), Set.of()),
-                sharedParts);
+        var onCall = sharedParts.settings().onCall().getOrDefault(name(), Set.of());
+        incidentNotifier = new IncidentNotifier(name().value(), name().value(), inventory.rooms(), onCall, sharedParts);
         faultEscalator = new FaultEscalator(incidentNotifier, this, sharedParts.every());
     }
 
@@ -99,9 +95,8 @@ final class ClusterWatch implements FaultEscalator.Explainer {
 
     /// Whether the bot was too slow for a member at the last observation.
     boolean hasMissedMember() {
-        return poll.filter(
-                        now -> !now.silentHosts(EndpointView.Silence.BOT_LATE).isEmpty())
-                .isPresent();
+        return poll.stream()
+                .anyMatch(now -> !now.silentHosts(EndpointView.Silence.BOT_LATE).isEmpty());
     }
 
     boolean hasObserved() {
@@ -149,10 +144,8 @@ final class ClusterWatch implements FaultEscalator.Explainer {
                 faults, judged, muted, elapsed, now.seen().at()));
         sharedParts.recorder().addOpenPlans(name());
         sharedParts.recorder().flush();
-        var isUnwell = Optional.ofNullable(faults.get(IncidentTopic.MEMBERS))
-                .filter(fault -> !fault.marks().isEmpty())
-                .isPresent();
-        return nextRoundDelay(due, took, isUnwell);
+        var members = faults.get(IncidentTopic.MEMBERS);
+        return nextRoundDelay(due, took, members != null && !members.marks().isEmpty());
     }
 
     /// Who was told of an outage needs no second notice on the snapshots that it has cost.
@@ -160,15 +153,10 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         var members = faults.get(IncidentTopic.MEMBERS);
         if (members != null
                 && members.marks().keySet().stream().anyMatch(FaultKeys::isOutage)
-                && incidentNotifier
-                        .findNotice(IncidentTopic.MEMBERS)
-                        .filter(PostedNotice::isOpen)
-                        .isPresent()) {
+                && incidentNotifier.findOpenNotice(IncidentTopic.MEMBERS).isPresent()) {
             lastOutage = Optional.of(elapsed);
         }
-        if (lastOutage
-                .filter(then -> elapsed.minus(then).compareTo(CATCHING_UP) < 0)
-                .isPresent()) {
+        if (lastOutage.isPresent() && elapsed.minus(lastOutage.get()).compareTo(CATCHING_UP) < 0) {
             faults.computeIfPresent(IncidentTopic.LATE_SNAPSHOT, (_, late) -> late.asExcused());
         }
     }
@@ -195,13 +183,10 @@ final class ClusterWatch implements FaultEscalator.Explainer {
 
     /// A cluster whose silence people know of already says nothing about the bot's network.
     private boolean isCutOffWithOthers(Map<IncidentTopic, ActiveFault> faults) {
-        var isSilent = Optional.ofNullable(faults.get(IncidentTopic.MEMBERS))
-                .filter(fault -> fault.marks().containsKey(FaultKeys.SILENCE))
-                .isPresent();
-        var isKnown = incidentNotifier
-                .findNotice(IncidentTopic.MEMBERS)
-                .filter(posted -> posted.isOpen() && posted.wasCalledFor(FaultKeys.SILENCE))
-                .isPresent();
+        var members = faults.get(IncidentTopic.MEMBERS);
+        var isSilent = members != null && members.marks().containsKey(FaultKeys.SILENCE);
+        var isKnown = incidentNotifier.findOpenNotice(IncidentTopic.MEMBERS).stream()
+                .anyMatch(posted -> posted.wasCalledFor(FaultKeys.SILENCE));
         var counts = isSilent
                 && !isKnown
                 && quietUntil.isEmpty()
@@ -221,10 +206,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
                 .toList();
         checked.stream().collect(Collectors.groupingBy(FiringAlert::topic)).forEach((topic, same) -> {
             var names = AlertText.joinNames(same) + same.size();
-            var isNew = incidentNotifier
-                    .findNotice(topic)
-                    .filter(PostedNotice::isOpen)
-                    .isEmpty();
+            var isNew = incidentNotifier.findOpenNotice(topic).isEmpty();
             faults.merge(
                     topic,
                     new ActiveFault(Map.of(FaultKeys.ONLY_ALERTS, Duration.ZERO), names, Urgency.NONE),
@@ -248,16 +230,15 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     }
 
     @Override
-    public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain faultToExplain)
-            throws InterruptedException {
+    public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain subject) throws InterruptedException {
         var now = poll.orElseThrow();
-        var topic = faultToExplain.topic();
+        var topic = subject.topic();
         var explanation = found.contains(topic)
                 ? faultDiagnoser
-                        .diagnose(faultToExplain, now)
+                        .diagnose(subject, now)
                         .map(causes -> causes.mapReport(report -> AlertText.addToReport(report, alertsOn(topic))))
-                : Optional.of(FaultExplanation.of(
-                        faultToExplain.fault(), AlertText.reportUnconfirmed(topic, alertsOn(topic), now)));
+                : Optional.of(
+                        FaultExplanation.of(subject.fault(), AlertText.reportUnconfirmed(topic, alertsOn(topic), now)));
         // In a room with several clusters, a command must say which one it means.
         return explanation.map(words ->
                 sharedParts.sharesRoom(name()) ? words.mapCommands(command -> command + " on " + name()) : words);

@@ -47,72 +47,65 @@ final class FaultDiagnoser {
 
     /// Returns the advice with the causes on the hosts, for as long as the same members are down.
     Advice currentAdvice(PollResult poll) {
-        return cached.filter(withHosts -> !PollResult.areAllHealthy(poll.seen())
-                        && poll.seen().exam().underWay().isEmpty()
-                        && withHosts.signs().equals(poll.signs()))
-                .map(withHosts -> new Advice(
-                        Stream.concat(
-                                        withHosts.advice().findings().stream(),
-                                        poll.findings().stream().filter(Findings::isFromSnapshots))
-                                .toList(),
-                        withHosts.advice().first()))
-                .orElseGet(() -> new Advisor(around.planners().apply(cluster.inventory()), poll.seen())
-                        .adviseOn(poll.findings()));
+        var seen = poll.seen();
+        var valid = cached.filter(withHosts -> !PollResult.areAllHealthy(seen)
+                && seen.exam().underWay().isEmpty()
+                && withHosts.signs().equals(poll.signs()));
+        if (valid.isEmpty()) {
+            return new Advisor(around.planners().apply(cluster.inventory()), seen).adviseOn(poll.findings());
+        }
+        var advice = valid.get().advice();
+        var ofSnapshots = poll.findings().stream().filter(Findings::isFromSnapshots);
+        return new Advice(Stream.concat(advice.findings().stream(), ofSnapshots).toList(), advice.first());
     }
 
     /// Empty if the observation of the hosts does not confirm the fault, or is worth waiting for.
-    Optional<FaultExplanation> diagnose(FaultEscalator.FaultToExplain faultToExplain, PollResult poll)
+    Optional<FaultExplanation> diagnose(FaultEscalator.FaultToExplain subject, PollResult poll)
             throws InterruptedException {
-        var own = findingsOn(faultToExplain.topic(), poll.findings());
+        var own = findingsOn(subject.topic(), poll.findings());
         // The hosts know nothing of snapshots.
         if (!own.isEmpty() && own.stream().allMatch(Findings::isFromSnapshots)) {
             var found = new Advisor(Planner.NONE, poll.seen()).adviseOn(own);
-            return Optional.of(FaultExplanation.of(
-                            faultToExplain.fault(),
-                            DiagnoseQuestion.reportOn(poll.seen(), poll.findings(), found)
-                                    .about(own))
-                    .withNextStep(found.rows()));
+            var report = DiagnoseQuestion.reportOn(poll.seen(), poll.findings(), found);
+            return Optional.of(
+                    FaultExplanation.of(subject.fault(), report.about(own)).withNextStep(found.rows()));
         }
-        var plan = poll.seen()
-                .exam()
-                .underWay()
-                .map(OpenRun::plan)
-                .filter(_ -> poll.planned().isExecuting());
-        if (!faultToExplain.news().isEmpty()) {
+        var run = poll.seen().exam().underWay();
+        var plan = run.map(OpenRun::plan).filter(_ -> poll.planned().isExecuting());
+        if (!subject.news().isEmpty()) {
             calledDuring = plan;
         } else if (plan.isPresent() && !plan.equals(calledDuring)) {
             var report = reportRepair(poll);
-            return Optional.of(
-                    FaultExplanation.of(faultToExplain.fault(), report).withNextStep(report.rows()));
+            return Optional.of(FaultExplanation.of(subject.fault(), report).withNextStep(report.rows()));
         }
         var wait = every.multipliedBy(3).dividedBy(10);
         // A timeout may come from members that are only slow, which the observation of the hosts finds out.
-        var isCertain = faultToExplain.news().stream().anyMatch(FaultKeys::isLostData)
-                || (faultToExplain.news().stream().anyMatch(FaultKeys::isOutage)
+        var isCertain = subject.news().stream().anyMatch(FaultKeys::isLostData)
+                || (subject.news().stream().anyMatch(FaultKeys::isOutage)
                         && poll.silentHosts(EndpointView.Silence.TIMEOUT).isEmpty());
-        var deadline = faultToExplain.due().plus(isCertain ? wait : every.minus(wait));
+        var deadline = subject.due().plus(isCertain ? wait : every.minus(wait));
         var left = Collections.min(List.of(wait, deadline.minus(around.clock().elapsed())));
         var withHosts =
                 background.await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left);
         if (withHosts.isPresent()) {
-            return explain(faultToExplain, poll, withHosts.get());
+            return explain(subject, poll, withHosts.get());
         }
-        var isOverdue = !faultToExplain.news().isEmpty()
+        var isOverdue = !subject.news().isEmpty()
                 && (isCertain
-                        || (faultToExplain.topic().equals(IncidentTopic.MEMBERS)
+                        || (subject.topic().equals(IncidentTopic.MEMBERS)
                                 && around.clock().elapsed().plusMillis(1).compareTo(deadline) >= 0));
-        var keys = faultToExplain.fault().marks().keySet();
+        var keys = subject.fault().marks().keySet();
         return isOverdue
                 ? Optional.of(new FaultExplanation(IncidentText.reportWithoutCause(poll), keys, false, List.of()))
                 : Optional.empty();
     }
 
     private Optional<FaultExplanation> explain(
-            FaultEscalator.FaultToExplain faultToExplain, PollResult poll, ClusterState seen) {
+            FaultEscalator.FaultToExplain subject, PollResult poll, ClusterState seen) {
         var advisor = new Advisor(around.planners().apply(cluster.inventory()), seen);
         var advice = advisor.advise();
         var all = advice.findings();
-        if (faultToExplain.topic().equals(IncidentTopic.MEMBERS)) {
+        if (subject.topic().equals(IncidentTopic.MEMBERS)) {
             cached = Optional.of(new CachedAdvice(poll.signs(), advice));
             var losses =
                     all.stream().anyMatch(Findings::isLostData) ? List.<Finding>of() : findHiddenLosses(poll, seen);
@@ -122,20 +115,18 @@ final class FaultDiagnoser {
                             Stream.concat(losses.stream(), all.stream()).toList());
             return new FaultFinder(poll.withDiagnosis(seen, shown.findings()), every, false)
                     .findMemberFault()
-                    .filter(withHosts -> confirmsFault(withHosts, faultToExplain.news()))
+                    .filter(withHosts -> confirmsFault(withHosts, subject.news()))
                     .map(withHosts -> {
                         var marks = new HashSet<>(withHosts.marks().keySet());
-                        marks.addAll(faultToExplain.news());
+                        marks.addAll(subject.news());
                         return new FaultExplanation(
                                 DiagnoseQuestion.reportOn(seen, shown.findings(), shown), marks, true, shown.rows());
                     });
         }
-        var shown = findingsOn(faultToExplain.topic(), all);
-        var found = advisor.adviseOn(shown.isEmpty() ? findingsOn(faultToExplain.topic(), poll.findings()) : shown);
-        return Optional.of(FaultExplanation.of(
-                        faultToExplain.fault(),
-                        DiagnoseQuestion.reportOn(seen, shown.isEmpty() ? poll.findings() : all, found)
-                                .about(found.findings()))
+        var shown = findingsOn(subject.topic(), all);
+        var found = advisor.adviseOn(shown.isEmpty() ? findingsOn(subject.topic(), poll.findings()) : shown);
+        var report = DiagnoseQuestion.reportOn(seen, shown.isEmpty() ? poll.findings() : all, found);
+        return Optional.of(FaultExplanation.of(subject.fault(), report.about(found.findings()))
                 .withNextStep(found.rows()));
     }
 

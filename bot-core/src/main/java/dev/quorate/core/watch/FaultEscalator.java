@@ -27,7 +27,7 @@ final class FaultEscalator {
     /// Finds the words for a fault.
     interface Explainer {
         /// Observes the hosts. Empty if that does not confirm the fault, or has to wait.
-        Optional<FaultExplanation> explain(FaultToExplain faultToExplain) throws InterruptedException;
+        Optional<FaultExplanation> explain(FaultToExplain subject) throws InterruptedException;
 
         /// One sentence on how things stand.
         String describeState(IncidentTopic topic);
@@ -50,23 +50,23 @@ final class FaultEscalator {
 
     /// The state of a topic that is kept only in memory.
     private static final class TopicState {
-        private final FaultTimer faultTimer;
+        private final FaultTimer timer;
         private Optional<String> explained = Optional.empty();
         private Duration explainedAt = Duration.ZERO;
         private Optional<Round> firstWell = Optional.empty();
 
         TopicState(Duration begun) {
-            faultTimer = new FaultTimer(begun);
+            timer = new FaultTimer(begun);
         }
     }
 
-    private final IncidentNotifier incidentNotifier;
+    private final IncidentNotifier notifier;
     private final Explainer explainer;
     private final Duration every;
-    private final Map<IncidentTopic, TopicState> courses = new HashMap<>();
+    private final Map<IncidentTopic, TopicState> states = new HashMap<>();
 
-    FaultEscalator(IncidentNotifier incidentNotifier, Explainer explainer, Duration every) {
-        this.incidentNotifier = incidentNotifier;
+    FaultEscalator(IncidentNotifier notifier, Explainer explainer, Duration every) {
+        this.notifier = notifier;
         this.explainer = explainer;
         this.every = every;
     }
@@ -74,25 +74,24 @@ final class FaultEscalator {
     /// Returns how soon after this round's beginning a fault will have lasted long enough, if that is by the next
     /// regular round.
     Optional<Duration> evaluate(Round round) throws InterruptedException {
-        incidentNotifier.retrySave();
+        notifier.retrySave();
         var topics = new HashSet<>(round.faults().keySet());
-        topics.addAll(courses.keySet());
-        topics.addAll(incidentNotifier.topics());
+        topics.addAll(states.keySet());
+        topics.addAll(notifier.topics());
         var ripe = new ArrayList<Duration>();
         for (var topic : topics) {
             if (!round.judged().test(topic)) {
                 continue;
             }
-            var topicState = courses.computeIfAbsent(topic, _ -> new TopicState(round.elapsed()));
+            var state = states.computeIfAbsent(topic, _ -> new TopicState(round.elapsed()));
             var fault = round.faults().get(topic);
-            topicState.faultTimer.update(
-                    fault == null ? Set.of() : fault.marks().keySet(), round.elapsed(), round.at());
+            state.timer.update(fault == null ? Set.of() : fault.marks().keySet(), round.elapsed(), round.at());
             if (fault == null) {
-                handleNoFault(topic, topicState, round);
+                handleNoFault(topic, state, round);
             } else {
-                handleFault(topic, fault, topicState, round);
-                remindIfDue(topic, fault, topicState, round);
-                topicState.faultTimer.timeUntilDue(fault).ifPresent(ripe::add);
+                handleFault(topic, fault, state, round);
+                remindIfDue(topic, fault, state, round);
+                state.timer.timeUntilDue(fault).ifPresent(ripe::add);
             }
         }
         return ripe.stream().min(Duration::compareTo).filter(time -> time.compareTo(every) <= 0);
@@ -100,97 +99,76 @@ final class FaultEscalator {
 
     /// A fault that has lasted is news, unless people were called for it and it has not ended since. A lesser one
     /// that ended lately must first stay, or a member that flaps would call each time.
-    private static boolean isNews(String mark, Optional<PostedNotice> posted, FaultTimer faultTimer) {
+    private static boolean isNews(String mark, Optional<PostedNotice> posted, FaultTimer timer) {
         if (posted.filter(old -> old.wasCalledFor(mark)).isPresent()) {
             return false;
         }
         return FaultKeys.isOutageOrLoss(mark)
                 || posted.filter(old -> old.hasEndedFault(mark)).isEmpty()
-                || faultTimer.age(mark).compareTo(BACK_FOR_GOOD) >= 0;
+                || timer.age(mark).compareTo(BACK_FOR_GOOD) >= 0;
     }
 
-    private void handleFault(IncidentTopic topic, ActiveFault fault, TopicState topicState, Round round)
+    private void handleFault(IncidentTopic topic, ActiveFault fault, TopicState state, Round round)
             throws InterruptedException {
-        topicState.firstWell = Optional.empty();
-        var faultTimer = topicState.faultTimer;
-        incidentNotifier
-                .findNotice(topic)
-                .ifPresent(old -> incidentNotifier.save(old.withEndedFaults(fault::isOver, faultTimer::isLongGone)));
-        var posted = incidentNotifier.findNotice(topic);
-        var lasting = faultTimer.lastingFaults(fault);
-        var news = lasting.stream()
-                .filter(mark -> isNews(mark, posted, faultTimer))
-                .toList();
+        state.firstWell = Optional.empty();
+        var timer = state.timer;
+        notifier.findNotice(topic)
+                .ifPresent(old -> notifier.save(old.withEndedFaults(fault::isOver, timer::isLongGone)));
+        var posted = notifier.findNotice(topic);
+        var lasting = timer.lastingFaults(fault);
+        var news = lasting.stream().filter(mark -> isNews(mark, posted, timer)).toList();
         var isMuted = round.muted().test(topic);
-        var faultToExplain =
-                new FaultToExplain(topic, fault, isMuted ? List.of() : news, faultTimer.dueSince(fault, news));
-        if (!faultToExplain.news().isEmpty()) {
-            explain(
-                    faultToExplain,
-                    topicState,
-                    round,
-                    found -> incidentNotifier.postNew(
-                            topic, fault, faultTimer.earliestOnset(news).orElse(round.at()), found));
-        } else if (posted.filter(old -> !old.isOpen()).isPresent() && !news.containsAll(lasting)) {
-            var back = posted.orElseThrow()
-                    .reopenedAt(faultTimer.earliestOnset(lasting).orElse(round.at()));
-            explain(
-                    faultToExplain,
-                    topicState,
-                    round,
-                    found -> updateNotice(Optional.of(back), faultToExplain, found, round));
-        } else if ((!news.isEmpty()
-                        || fault.needsHosts()
-                        || posted.filter(PostedNotice::isOpen).isPresent())
-                && hasChanged(fault, topicState, round)) {
+        var subject = new FaultToExplain(topic, fault, isMuted ? List.of() : news, timer.dueSince(fault, news));
+        var open = posted.filter(PostedNotice::isOpen);
+        if (!subject.news().isEmpty()) {
+            var since = timer.earliestOnset(news).orElse(round.at());
+            explain(subject, state, round, found -> notifier.postNew(topic, fault, since, found));
+        } else if (posted.isPresent() && open.isEmpty() && !news.containsAll(lasting)) {
+            var since = timer.earliestOnset(lasting).orElse(round.at());
+            var back = Optional.of(posted.get().reopenedAt(since));
+            explain(subject, state, round, found -> updateNotice(back, subject, found, round));
+        } else if ((!news.isEmpty() || fault.needsHosts() || open.isPresent()) && hasChanged(fault, state, round)) {
             // A muted fault is explained too, for the page.
-            explain(
-                    faultToExplain,
-                    topicState,
-                    round,
-                    found -> updateNotice(posted.filter(PostedNotice::isOpen), faultToExplain, found, round));
+            explain(subject, state, round, found -> updateNotice(open, subject, found, round));
         }
     }
 
     /// Only a fault that has lasted counts: neither what a plan excuses, nor a moment without a leader.
-    private void remindIfDue(IncidentTopic topic, ActiveFault fault, TopicState topicState, Round round) {
-        var lasting = topicState.faultTimer.lastingFaults(fault);
+    private void remindIfDue(IncidentTopic topic, ActiveFault fault, TopicState state, Round round) {
+        var lasting = state.timer.lastingFaults(fault);
         var grave = fault.marks().keySet().stream()
                 .filter(FaultKeys::isOutageOrLoss)
                 .toList();
         if (!round.muted().test(topic) && !lasting.isEmpty() && lasting.containsAll(grave)) {
-            incidentNotifier.remindIfDue(topic, fault.urgency());
+            notifier.remindIfDue(topic, fault.urgency());
         }
-        incidentNotifier.showOwner(topic);
+        notifier.showOwner(topic);
     }
 
     /// Edits the notice, unless the hosts show a loss of data that is news.
     private void updateNotice(
-            Optional<PostedNotice> open, FaultToExplain faultToExplain, FaultExplanation found, Round round) {
+            Optional<PostedNotice> open, FaultToExplain subject, FaultExplanation found, Round round) {
         var showsLoss =
-                found.marks().contains(FaultKeys.DATA_AHEAD) && !round.muted().test(faultToExplain.topic());
+                found.marks().contains(FaultKeys.DATA_AHEAD) && !round.muted().test(subject.topic());
         if (showsLoss
                 && open.stream().flatMap(posted -> posted.marks().stream()).noneMatch(FaultKeys::isLostData)) {
-            incidentNotifier.postNew(faultToExplain.topic(), faultToExplain.fault(), round.at(), found);
+            notifier.postNew(subject.topic(), subject.fault(), round.at(), found);
             return;
         }
         open.map(posted -> showsLoss ? posted.withFaultKey(FaultKeys.DATA_AHEAD) : posted)
                 .ifPresent(posted -> {
-                    incidentNotifier.save(posted);
-                    incidentNotifier.edit(posted, faultToExplain.fault(), found);
+                    notifier.save(posted);
+                    notifier.edit(posted, subject.fault(), found);
                 });
     }
 
     /// Explaining logs in on hosts, so a cluster that flickers is not explained at every poll.
-    private boolean hasChanged(ActiveFault fault, TopicState topicState, Round round) {
-        return topicState.explained.isEmpty()
-                || (!topicState.explained.get().equals(changeSignature(fault, round))
-                        && round.elapsed().minus(topicState.explainedAt).compareTo(every) >= 0
-                        && topicState
-                                .faultTimer
-                                .timeUntilDue(fault)
-                                .filter(left -> left.compareTo(every) <= 0)
-                                .isEmpty());
+    private boolean hasChanged(ActiveFault fault, TopicState state, Round round) {
+        var dueSoon = state.timer.timeUntilDue(fault).filter(left -> left.compareTo(every) <= 0);
+        return state.explained.isEmpty()
+                || (!state.explained.get().equals(changeSignature(fault, round))
+                        && round.elapsed().minus(state.explainedAt).compareTo(every) >= 0
+                        && dueSoon.isEmpty());
     }
 
     /// What the hosts showed during a quiet is observed again when that ends.
@@ -198,40 +176,39 @@ final class FaultEscalator {
         return fault.signs() + round.muted().test(IncidentTopic.MEMBERS);
     }
 
-    private void explain(
-            FaultToExplain faultToExplain, TopicState topicState, Round round, Consumer<FaultExplanation> tell)
+    private void explain(FaultToExplain subject, TopicState state, Round round, Consumer<FaultExplanation> tell)
             throws InterruptedException {
-        explainer.explain(faultToExplain).ifPresent(found -> {
-            topicState.explained = Optional.empty();
+        explainer.explain(subject).ifPresent(found -> {
+            state.explained = Optional.empty();
             tell.accept(found);
-            topicState.explained =
-                    Optional.of(changeSignature(faultToExplain.fault(), round)).filter(_ -> found.isComplete());
-            topicState.explainedAt = round.elapsed();
+            state.explained =
+                    Optional.of(changeSignature(subject.fault(), round)).filter(_ -> found.isComplete());
+            state.explainedAt = round.elapsed();
         });
     }
 
-    private void handleNoFault(IncidentTopic topic, TopicState topicState, Round round) {
-        var first = topicState.firstWell.orElse(round);
-        topicState.firstWell = Optional.of(first);
+    private void handleNoFault(IncidentTopic topic, TopicState state, Round round) {
+        var first = state.firstWell.orElse(round);
+        state.firstWell = Optional.of(first);
         var calm = (topic.equals(IncidentTopic.LOAD) || topic.equals(IncidentTopic.LATE)) ? FaultFinder.LASTING : every;
-        var posted = incidentNotifier.findNotice(topic);
+        var posted = notifier.findNotice(topic);
         if (posted.filter(PostedNotice::isOpen).isEmpty()) {
-            incidentNotifier.endWithoutNotice(topic, first.at(), () -> explainer.describeState(topic));
+            notifier.endWithoutNotice(topic, first.at(), () -> explainer.describeState(topic));
         }
         if (posted.isEmpty()) {
-            if (topicState.faultTimer.isEmpty()) {
-                courses.remove(topic);
+            if (state.timer.isEmpty()) {
+                states.remove(topic);
             }
         } else if (posted.get().isOpen()) {
             // After a start, the bot's network can be judged only once many clusters were polled.
             var wait = topic.equals(IncidentTopic.NETWORK) ? calm.multipliedBy(2) : calm;
             if (round.elapsed().minus(first.elapsed()).compareTo(wait) >= 0) {
-                incidentNotifier.postEnd(posted.get().endedAt(first.at()), explainer.describeState(topic));
+                notifier.postEnd(posted.get().endedAt(first.at()), explainer.describeState(topic));
             } else if (topic.equals(IncidentTopic.MEMBERS)) {
-                incidentNotifier.save(posted.get().withEndedFaults(_ -> true, _ -> false));
+                notifier.save(posted.get().withEndedFaults(_ -> true, _ -> false));
             }
         } else if (round.at().isAfter(posted.get().ended().orElseThrow().plus(SAME_AGAIN))) {
-            incidentNotifier.forget(topic);
+            notifier.forget(topic);
         }
     }
 }

@@ -42,11 +42,9 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
 
     /// Whether the poll tells anything about this topic. What a missing member hides is neither begun nor ended.
     boolean canJudge(IncidentTopic topic) {
-        return showsAllOf(topic)
-                || (hasClearHealth()
-                        && poll.findings().stream()
-                                .anyMatch(finding ->
-                                        IncidentTopic.of(finding).equals(topic) && isCriticalElsewhere(finding)));
+        var own = poll.findings().stream()
+                .filter(finding -> IncidentTopic.of(finding).equals(topic));
+        return showsAllOf(topic) || (hasClearHealth() && own.anyMatch(this::isCriticalElsewhere));
     }
 
     private boolean showsAllOf(IncidentTopic topic) {
@@ -102,9 +100,8 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
                 marks.put(topic.name(), LASTING);
             } else if (topic.equals(IncidentTopic.DELETED_KEYS)) {
                 marks.put(FaultKeys.LOST_DATA + topic.name(), Duration.ZERO);
-                poll.deletion()
-                        .ifPresent(fall ->
-                                marks.put(FaultKeys.LOST_DATA + fall.after().revision(), Duration.ZERO));
+                var revision = poll.deletion().map(fall -> fall.after().revision());
+                revision.ifPresent(number -> marks.put(FaultKeys.LOST_DATA + number, Duration.ZERO));
             } else if (!finding.matters()) {
                 var days = CertificateExpiry.daysLeft(finding.subject(), poll.seen());
                 var prefix = finding.code().id() + "/" + finding.subject().word() + "/";
@@ -113,10 +110,9 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
                 var kind = topic.equals(IncidentTopic.DIFFERENT_DATA)
                         ? topic.name()
                         : finding.code().id();
-                marks.put(
-                        kind + "/" + finding.subject().word() + "/"
-                                + finding.severity().word(),
-                        finding.severity() == Severity.CRITICAL ? brief : LASTING);
+                var key = kind + "/" + finding.subject().word() + "/"
+                        + finding.severity().word();
+                marks.put(key, finding.severity() == Severity.CRITICAL ? brief : LASTING);
             }
         }
         var signs = findings.stream()
@@ -202,10 +198,8 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
     /// A new term or process may mean other data, which is then compared with that of the members that are down.
     private String changeSignature() {
         var seen = poll.seen();
-        var plan = seen.exam()
-                .underWay()
-                .map(open -> open.plan() + "/" + open.state())
-                .orElse("");
+        var run = seen.exam().underWay();
+        var plan = run.map(open -> open.plan() + "/" + open.state()).orElse("");
         var silences = seen.endpoints().stream()
                 .map(view -> view instanceof EndpointView.Silent silent
                         ? silent.kind().name()

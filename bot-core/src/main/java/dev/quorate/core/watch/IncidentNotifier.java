@@ -78,26 +78,33 @@ final class IncidentNotifier {
         return Optional.ofNullable(postedNotices().get(topic));
     }
 
+    Optional<PostedNotice> findOpenNotice(IncidentTopic topic) {
+        return findNotice(topic).filter(PostedNotice::isOpen);
+    }
+
     /// One line for each notice that is not over. Any thread may ask.
     List<String> describeOpen() {
         return kept.stream()
                 .flatMap(all -> all.values().stream())
                 .filter(PostedNotice::isOpen)
                 .sorted(Comparator.comparing(PostedNotice::began))
-                .map(message -> cluster + ", since " + Utc.day(message.began()) + ": " + message.what()
-                        + incidents
-                                .findOpen(message.topic())
-                                .map(IncidentText::describeOwner)
-                                .filter(text -> !text.isEmpty())
-                                .map(" "::concat)
-                                .orElse(""))
+                .map(this::describeNotice)
                 .toList();
+    }
+
+    private String describeNotice(PostedNotice notice) {
+        var owner = incidents
+                .findOpen(notice.topic())
+                .map(IncidentText::describeOwner)
+                .orElse("");
+        return cluster + ", since " + Utc.day(notice.began()) + ": " + notice.what()
+                + (owner.isEmpty() ? "" : " " + owner);
     }
 
     /// An older notice on this topic then points to the new one.
     void postNew(IncidentTopic topic, ActiveFault fault, Instant since, FaultExplanation explanation) {
         var report = explanation.report();
-        var older = findNotice(topic).filter(PostedNotice::isOpen);
+        var older = findOpenNotice(topic);
         var marks = new HashSet<>(explanation.marks());
         older.ifPresent(old -> {
             marks.addAll(old.marks());
@@ -121,13 +128,11 @@ final class IncidentNotifier {
     /// Calls again with a new notice, if nobody has said `ack` in time for a fault that is now this urgent.
     void remindIfDue(IncidentTopic topic, Urgency urgency) {
         var last = shown.get(topic);
-        var isDue = incidents
-                .findOpen(topic)
-                .filter(incident ->
-                        incident.isReminderDue(urgency, around.clock().now()))
-                .isPresent();
+        var isDue = incidents.findOpen(topic).stream()
+                .anyMatch(incident ->
+                        incident.isReminderDue(urgency, around.clock().now()));
         if (hasStore && last != null && isDue) {
-            findNotice(topic).filter(PostedNotice::isOpen).ifPresent(old -> {
+            findOpenNotice(topic).ifPresent(old -> {
                 var message = old.withNewId(newId(topic));
                 incidents.recordReminder(message);
                 tell(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
@@ -141,10 +146,9 @@ final class IncidentNotifier {
     void showOwner(IncidentTopic topic) {
         var last = shown.get(topic);
         if (last != null) {
-            findNotice(topic)
-                    .filter(PostedNotice::isOpen)
-                    .ifPresent(message -> postIfChanged(
-                            message, last.fault().callsPeople(), last.found().report(), incidents.findOpen(topic)));
+            var calls = last.fault().callsPeople();
+            findOpenNotice(topic)
+                    .ifPresent(open -> postIfChanged(open, calls, last.found().report(), incidents.findOpen(topic)));
         }
     }
 
@@ -156,10 +160,8 @@ final class IncidentNotifier {
             tell(message, stage, IncidentText.reportOpen(message, report, incident), calls);
             var posted =
                     message.withShownText(gist, IncidentText.findCause(report).orElse(message.what()));
-            save(
-                    report.findings().stream().anyMatch(Findings::isLostQuorum)
-                            ? posted.withFaultKey(PostedNotice.LOST_QUORUM)
-                            : posted);
+            var hasLostQuorum = report.findings().stream().anyMatch(Findings::isLostQuorum);
+            save(hasLostQuorum ? posted.withFaultKey(PostedNotice.LOST_QUORUM) : posted);
         }
         incidents.recorder().flush();
     }
@@ -167,11 +169,8 @@ final class IncidentNotifier {
     void postEnd(PostedNotice message, String state) {
         var incident = incidents.closeIncident(message.topic(), message.ended().orElseThrow(), state);
         shown.remove(message.topic());
-        tell(
-                message,
-                Notice.Incident.Stage.OVER,
-                IncidentText.reportEnded(message, state, incident.filter(_ -> hasStore)),
-                false);
+        var report = IncidentText.reportEnded(message, state, incident.filter(_ -> hasStore));
+        tell(message, Notice.Incident.Stage.OVER, report, false);
         save(message);
         incidents.recorder().flush();
     }
@@ -232,10 +231,8 @@ final class IncidentNotifier {
         }
         kept = Optional.of(Map.copyOf(all));
         try {
-            around.notebook()
-                    .write(
-                            "told/" + page,
-                            all.values().stream().map(PostedNotice::toRow).toList());
+            var rows = all.values().stream().map(PostedNotice::toRow).toList();
+            around.store().write("told/" + page, rows);
             isUnstored = false;
         } catch (AuditRecord.StoreException e) {
             if (!isUnstored) {
@@ -247,7 +244,7 @@ final class IncidentNotifier {
 
     private Map<IncidentTopic, PostedNotice> postedNotices() {
         if (kept.isEmpty()) {
-            kept = Optional.of(around.notebook().read("told/" + page).stream()
+            kept = Optional.of(around.store().read("told/" + page).stream()
                     .map(PostedNotice::fromRow)
                     .collect(Collectors.toUnmodifiableMap(PostedNotice::topic, message -> message)));
         }

@@ -97,9 +97,7 @@ public final class IncidentRecorder {
     /// The incidents that are open, or ended within the last hour. The oldest first.
     public synchronized List<Incident> recentIncidents() {
         var oldest = clock.now().minus(KEPT_AFTER_END);
-        recent.values()
-                .removeIf(
-                        incident -> !incident.isOpen() && incident.lastEventAt().isBefore(oldest));
+        recent.values().removeIf(one -> !one.isOpen() && one.lastEventAt().isBefore(oldest));
         return List.copyOf(recent.values());
     }
 
@@ -133,8 +131,8 @@ public final class IncidentRecorder {
     /// Adds the plan to each open incident of its cluster that lacks it.
     public synchronized void addPlan(RunProgress run) {
         var plan = run.plan();
-        var asked = new IncidentEvent.PlanAsked(
-                run.run(), run.digest().brief(), plan.title(), run.request().asker());
+        var asker = run.request().asker();
+        var asked = new IncidentEvent.PlanAsked(run.run(), run.digest().brief(), plan.title(), asker);
         openIncidents(plan.ask().cluster().value()).stream()
                 .filter(incident -> !incident.plans().contains(asked))
                 .forEach(incident -> addEvent(incident.id(), asked));

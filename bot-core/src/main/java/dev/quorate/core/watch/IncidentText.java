@@ -32,10 +32,8 @@ final class IncidentText {
                 ? "I noticed it at " + Utc.clock(message.began()) + "."
                 : "It comes and goes: " + message.times() + " times since " + Utc.clock(message.began())
                         + ", now since " + Utc.clock(message.returned()) + ".";
-        rows.add(
-                1,
-                Report.Row.text(
-                        (time + " " + incident.map(IncidentText::describeOwner).orElse("")).strip()));
+        var owner = incident.map(IncidentText::describeOwner).orElse("");
+        rows.add(1, Report.Row.text((time + " " + owner).strip()));
         var ack = incident.filter(open -> !open.isAcknowledged())
                 .map(open -> "ack " + open.id().shortId());
         return Report.of(rows)

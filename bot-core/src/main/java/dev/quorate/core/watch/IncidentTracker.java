@@ -68,9 +68,8 @@ record IncidentTracker(
     }
 
     void recordReminder(PostedNotice message) {
-        findOpen(message.topic())
-                .ifPresent(
-                        incident -> recorder.addEvent(incident.id(), new IncidentEvent.Reminded(message.id(), people)));
+        var reminded = new IncidentEvent.Reminded(message.id(), people);
+        findOpen(message.topic()).ifPresent(incident -> recorder.addEvent(incident.id(), reminded));
     }
 
     Optional<Incident> closeIncident(IncidentTopic topic, Instant since, String state) {

@@ -57,12 +57,8 @@ public final class PagerAlerts {
             var call = calls.get(index);
             var start = index == 0 ? incident.opened().since() : call.at();
             var end = index >= firstFiring ? validUntil : ends.getLast().at();
-            alerts.add(new Pager.Alert(
-                    createLabels(incident.opened(), call.event().urgency(), index + 1),
-                    annotations,
-                    link,
-                    Collections.min(List.of(start, end)),
-                    end));
+            var labels = createLabels(incident.opened(), call.event().urgency(), index + 1);
+            alerts.add(new Pager.Alert(labels, annotations, link, Collections.min(List.of(start, end)), end));
         }
         return alerts;
     }

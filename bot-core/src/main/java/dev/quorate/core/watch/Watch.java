@@ -61,7 +61,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
         }
 
         boolean isLeader() {
-            return around.notebook().outbox().isLeader();
+            return around.store().outbox().isLeader();
         }
 
         boolean watchesSeveral() {
@@ -100,10 +100,8 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
 
         var rooms = WatchedRoom.of(inventories, settings);
         var pollScheduler = new PollScheduler(endpoints, settings.every(), around.clock());
-        var histories = new HistoryStore(
-                around.notebook(),
-                around.clock(),
-                Collections.max(List.of(BETWEEN_SAVED_HISTORIES, pollScheduler.sampleInterval())));
+        var betweenSaves = Collections.max(List.of(BETWEEN_SAVED_HISTORIES, pollScheduler.sampleInterval()));
+        var histories = new HistoryStore(around.store(), around.clock(), betweenSaves);
         sharedParts = new SharedParts(
                 settings, around, quiets, recorder, histories, pollScheduler, threads, findRoomSharers(inventories));
         network = new BotNetworkWatch(rooms, sharedParts);
@@ -163,11 +161,8 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     public void start() {
         var every = sharedParts.every();
         for (var watch : watches.values()) {
-            var loop = new WatchLoop(
-                    watch.name().value(),
-                    watch::runRound,
-                    every.multipliedBy(loops.size()).dividedBy(watches.size()),
-                    sharedParts);
+            var first = every.multipliedBy(loops.size()).dividedBy(watches.size());
+            var loop = new WatchLoop(watch.name().value(), watch::runRound, first, sharedParts);
             loops.put(watch.name(), loop);
             watch.onDisconnect(loop::wake);
             threads.execute(loop);
@@ -234,10 +229,8 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     }
 
     private boolean isLateFor(ClusterName cluster) {
-        return Objects.requireNonNull(watches.get(cluster)).hasMissedMember()
-                || Optional.ofNullable(loops.get(cluster))
-                        .filter(WatchLoop::isLate)
-                        .isPresent();
+        var loop = loops.get(cluster);
+        return Objects.requireNonNull(watches.get(cluster)).hasMissedMember() || (loop != null && loop.isLate());
     }
 
     /// For `status`: what was told of this cluster and is not over, and whether it is kept quiet.
@@ -247,10 +240,8 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
             return List.of();
         }
         var remarks = new ArrayList<>(watch.describeOpenNotices());
-        sharedParts
-                .quiets()
-                .quietUntil(cluster)
-                .ifPresent(until -> remarks.add("I keep quiet about " + cluster + " until " + Utc.day(until) + "."));
+        var quietUntil = sharedParts.quiets().quietUntil(cluster);
+        quietUntil.ifPresent(until -> remarks.add("I keep quiet about " + cluster + " until " + Utc.day(until) + "."));
         return remarks;
     }
 

@@ -13,18 +13,18 @@ record WatchedRoom(String name, List<ClusterName> clusters, Set<String> groups) 
 
     static List<WatchedRoom> of(List<Inventory> clusters, WatchSettings settings) {
         var byRoom = new TreeMap<String, List<ClusterName>>();
-        clusters.stream()
-                .filter(cluster -> settings.notifiesAbout(cluster.name()))
-                .forEach(cluster -> cluster.rooms()
-                        .forEach(room -> byRoom.computeIfAbsent(room, _ -> new ArrayList<>())
-                                .add(cluster.name())));
-        return byRoom.entrySet().stream()
-                .map(room -> new WatchedRoom(
-                        room.getKey(),
-                        room.getValue(),
-                        room.getValue().stream()
-                                .flatMap(name -> settings.onCall().getOrDefault(name, Set.of()).stream())
-                                .collect(Collectors.toSet())))
-                .toList();
+        for (var cluster : clusters) {
+            if (settings.notifiesAbout(cluster.name())) {
+                for (var room : cluster.rooms()) {
+                    byRoom.computeIfAbsent(room, _ -> new ArrayList<>()).add(cluster.name());
+                }
+            }
+        }
+        var rooms = new ArrayList<WatchedRoom>();
+        byRoom.forEach((room, names) -> {
+            var groups = names.stream().flatMap(name -> settings.onCall().getOrDefault(name, Set.of()).stream());
+            rooms.add(new WatchedRoom(room, names, groups.collect(Collectors.toSet())));
+        });
+        return rooms;
     }
 }

@@ -218,9 +218,7 @@ public record HostNameMatcher(
     }
 
     private boolean holdsLogOf(Address host, MemberId member) {
-        return hostFacts(host)
-                .flatMap(HostView.Facts::data)
-                .flatMap(HostView.DataDirectory::wal)
+        return seen.wal(currentName(host))
                 .filter(log -> log.member().equals(member))
                 .isPresent();
     }

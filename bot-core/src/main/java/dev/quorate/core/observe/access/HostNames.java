@@ -66,10 +66,8 @@ public final class HostNames {
     /// Returns the URL to dial for an endpoint of `inventory()`, or for a member on one of its other hosts.
     public Url urlToDial(Url endpoint) {
         var now = table;
-        return now.endpoints()
-                .getOrDefault(
-                        endpoint,
-                        withHost(now.logins().getOrDefault(endpoint.address(), endpoint.address()), endpoint));
+        var login = now.logins().getOrDefault(endpoint.address(), endpoint.address());
+        return now.endpoints().getOrDefault(endpoint, withHost(login, endpoint));
     }
 
     /// Returns the member that last answered at an endpoint of `inventory()`, since the bot started.
@@ -101,9 +99,8 @@ public final class HostNames {
         var nameMatcher = new HostNameMatcher(configured, old.names(), seen, plan, DnsAnswers.NOTHING);
         var names = new HashMap<>(nameMatcher.matchNames());
         if (!names.equals(withUnrenamedHosts(old.names()))) {
-            names = new HashMap<>(
-                    new HostNameMatcher(configured, old.names(), seen, plan, resolve(nameMatcher.namesToResolve()))
-                            .matchNames());
+            var dns = resolve(nameMatcher.namesToResolve());
+            names = new HashMap<>(new HostNameMatcher(configured, old.names(), seen, plan, dns).matchNames());
         }
         names.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
         return !names.equals(old.names()) && replaceTable(old, buildTable(names, old, seen));

@@ -45,10 +45,9 @@ public record StallAwareDeadline(Clock clock) {
             var waited = clock.elapsed().minus(begun);
             var left = deadline.plus(LIMIT).minus(waited);
             if (left.compareTo(deadline) <= 0) {
+                var share = Amounts.duration(lost) + " of " + Amounts.duration(waited);
                 return excused.apply(
-                        measured.result(),
-                        "I was too slow to tell, as I waited for a CPU during " + Amounts.duration(lost) + " of "
-                                + Amounts.duration(waited));
+                        measured.result(), "I was too slow to tell, as I waited for a CPU during " + share);
             }
             allowed = Collections.min(List.of(extendDeadline(within, took, own), left));
         }

@@ -14,6 +14,7 @@ import dev.quorate.core.port.ForwardingEtcdReader;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Gives the light reads of etcd their deadlines in the bot's [StallAwareDeadline]. Calls, and reads that burden a
 /// member, are made once.
@@ -50,12 +51,9 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
 
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return new StallAwareDeadline(clock)
-                .read(
-                        deadline,
-                        within -> etcd.readVitals(endpoint, parts, within),
-                        read -> !parts.contains(Vitals.Part.USAGE)
-                                && parts.stream().anyMatch(part -> lacksPart(read, part)));
+        Predicate<Vitals> failed =
+                read -> !parts.contains(Vitals.Part.USAGE) && parts.stream().anyMatch(part -> lacksPart(read, part));
+        return new StallAwareDeadline(clock).read(deadline, within -> etcd.readVitals(endpoint, parts, within), failed);
     }
 
     private static boolean lacksPart(Vitals read, Vitals.Part part) {
@@ -71,11 +69,8 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
 
     @Override
     public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
-        return new StallAwareDeadline(clock)
-                .read(
-                        deadline,
-                        within -> etcd.probeAdminRights(endpoint, within),
-                        Probe.Result.Untried.class::isInstance);
+        Function<Duration, Probe.Result> probe = within -> etcd.probeAdminRights(endpoint, within);
+        return new StallAwareDeadline(clock).read(deadline, probe, Probe.Result.Untried.class::isInstance);
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Gives the reads of hosts their deadlines in the bot's [StallAwareDeadline]. An action is executed once.
 public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPort, ForwardingHostReader {
@@ -60,11 +61,9 @@ public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPor
 
     @Override
     public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
-        return new StallAwareDeadline(clock)
-                .read(
-                        deadline,
-                        within -> hosts.probe(host, probes, within),
-                        results -> results.values().stream().anyMatch(Probe.Result.Unreached.class::isInstance));
+        Predicate<Map<Probe, Probe.Result>> failed =
+                results -> results.values().stream().anyMatch(Probe.Result.Unreached.class::isInstance);
+        return new StallAwareDeadline(clock).read(deadline, within -> hosts.probe(host, probes, within), failed);
     }
 
     @Override

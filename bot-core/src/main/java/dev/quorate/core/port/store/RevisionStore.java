@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Sighting;
 import java.util.Optional;
 
 /// Remembers across restarts how far each cluster's data went when this bot last saw it. It is a best-effort aid next
-/// to the audit record: a sighting that cannot be stored is simply missing, and nothing waits for it.
+/// to the audit record: a revision that cannot be stored is simply missing, and nothing waits for it.
 public interface RevisionStore {
     RevisionStore NONE = new RevisionStore() {
         @Override
@@ -24,9 +24,9 @@ public interface RevisionStore {
 
     Optional<Sighting> last(ClusterName cluster);
 
-    /// The sighting with the highest revision that was ever kept, under any id.
+    /// The highest revision that was ever kept, under any id.
     Optional<Sighting> highest(ClusterName cluster);
 
-    /// Replaces the previous sighting.
+    /// Replaces the previous one.
     void save(ClusterName cluster, Sighting seen);
 }

@@ -67,10 +67,9 @@ public final class AlertRouter {
     /// etcd's own rules name neither cluster nor member. An alert that names another one is not ours.
     private Optional<ClusterName> findSoleCluster(IncomingAlert alert) {
         var namesOthers = labelValues(alert, NAMING_HOSTS).findAny().isPresent();
-        return clusters.size() == 1
-                        && !namesOthers
-                        && (alert.isAboutEtcd()
-                                || alert.name().toLowerCase(Locale.ROOT).contains("etcd"))
+        var namesEtcd =
+                alert.isAboutEtcd() || alert.name().toLowerCase(Locale.ROOT).contains("etcd");
+        return clusters.size() == 1 && !namesOthers && namesEtcd
                 ? Optional.of(clusters.getFirst().inventory().name())
                 : Optional.empty();
     }

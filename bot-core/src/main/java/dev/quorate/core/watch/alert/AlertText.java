@@ -3,6 +3,7 @@ package dev.quorate.core.watch.alert;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Report;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -161,11 +163,9 @@ public final class AlertText {
             return describeDatabase(seen);
         }
         if (topic.equals(IncidentTopic.LOAD)) {
-            return "All members answer me, the slowest in "
-                    + Amounts.duration(seen.answered().stream()
-                            .map(view -> view.evidence().took())
-                            .max(Duration::compareTo)
-                            .orElse(Duration.ZERO))
+            var slowest =
+                    seen.answered().stream().map(view -> view.evidence().took()).max(Duration::compareTo);
+            return "All members answer me, the slowest in " + Amounts.duration(slowest.orElse(Duration.ZERO))
                     + ". I see no cause now, but it looks back further and has tighter limits.";
         }
         return topic.equals(IncidentTopic.CERTIFICATES)
@@ -176,14 +176,13 @@ public final class AlertText {
     private static String describeDatabase(ClusterState seen) {
         return seen.answered().stream()
                 .max(Comparator.comparingLong(view -> view.status().dbBytes()))
-                .map(view -> "The largest database has "
-                        + Amounts.bytes(view.status().dbBytes())
-                        + seen.exam()
-                                .of(view.endpoint())
-                                .flatMap(Vitals::quota)
-                                .map(quota -> " of its quota of " + Amounts.bytes(quota))
-                                .orElse("")
-                        + ", and " + Amounts.bytes(view.status().dbInUseBytes()) + " are in use. No alarm is raised.")
+                .map(view -> describeSize(view.status(), seen.exam().of(view.endpoint())))
                 .orElse("");
+    }
+
+    private static String describeSize(EndpointView.Status status, Optional<Vitals> vitals) {
+        var quota = vitals.flatMap(Vitals::quota).map(bytes -> " of its quota of " + Amounts.bytes(bytes));
+        return "The largest database has " + Amounts.bytes(status.dbBytes()) + quota.orElse("") + ", and "
+                + Amounts.bytes(status.dbInUseBytes()) + " are in use. No alarm is raised.";
     }
 }

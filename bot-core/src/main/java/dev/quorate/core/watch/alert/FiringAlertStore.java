@@ -58,17 +58,13 @@ public final class FiringAlertStore {
                 all.remove(key);
             } else if (known.isPresent() || hasRoom(all.values(), aboutEtcd)) {
                 anyNew |= same.isEmpty();
-                all.put(
-                        key,
-                        new FiringAlert(
-                                key,
-                                shorten(alert.name()),
-                                host.apply(alert),
-                                shorten(alert.summary()),
-                                alert.startsAt(),
-                                around.clock().now(),
-                                same.filter(FiringAlert::confirmed).isPresent(),
-                                aboutEtcd));
+                var name = shorten(alert.name());
+                var summary = shorten(alert.summary());
+                var confirmed = same.filter(FiringAlert::confirmed).isPresent();
+                var now = around.clock().now();
+                var firing = new FiringAlert(
+                        key, name, host.apply(alert), summary, alert.startsAt(), now, confirmed, aboutEtcd);
+                all.put(key, firing);
             } else if (!hasDropped) {
                 hasDropped = true;
                 LOG.warn("{} has {} alerts, so I drop {} and further ones", cluster, MOST, shorten(alert.name()));
@@ -96,9 +92,8 @@ public final class FiringAlertStore {
 
     private synchronized List<FiringAlert> loadFiring() {
         if (kept.isEmpty()) {
-            kept = Optional.of(around.notebook().read(page).stream()
-                    .map(FiringAlert::fromRow)
-                    .toList());
+            kept = Optional.of(
+                    around.store().read(page).stream().map(FiringAlert::fromRow).toList());
         }
         var oldest = around.clock().now().minus(FORGOTTEN);
         return kept.get().stream()
@@ -128,7 +123,7 @@ public final class FiringAlertStore {
     /// Has a lock of its own, so that a delivery that waits for the store holds up no reader.
     private void store() {
         synchronized (writing) {
-            around.notebook()
+            around.store()
                     .write(page, loadFiring().stream().map(FiringAlert::toRow).toList());
         }
     }

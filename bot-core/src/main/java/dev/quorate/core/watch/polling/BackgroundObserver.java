@@ -83,9 +83,8 @@ public final class BackgroundObserver {
         var situation = Situation.of(poll);
         var isNew = begun.filter(pending -> pending.situation.equals(situation)).isEmpty();
         if (isNew) {
-            if (begun.filter(pending ->
-                            !pending.result.isDone() && (pending.situation.isUrgent() || !situation.isUrgent()))
-                    .isPresent()) {
+            var underWay = begun.filter(pending -> !pending.result.isDone());
+            if (underWay.isPresent() && (underWay.get().situation.isUrgent() || !situation.isUrgent())) {
                 return Optional.empty();
             }
             hasHadItsRound = false;
@@ -99,8 +98,8 @@ public final class BackgroundObserver {
         } catch (TimeoutException _) {
             return Optional.empty();
         } catch (ExecutionException e) {
-            LOG.error(
-                    "the observation of the hosts of {} has failed", poll.seen().name(), e.getCause());
+            var name = poll.seen().name();
+            LOG.error("the observation of the hosts of {} has failed", name, e.getCause());
             hasHadItsRound = true;
             return Optional.empty();
         }
@@ -120,19 +119,15 @@ public final class BackgroundObserver {
 
     private ClusterState observeWithHosts(PollResult poll) throws InterruptedException {
         var focus = poll.hasQuorumRead() ? poll.planned().focus() : List.<HostFocus>of();
-        var pending = new Observer(around.clock())
-                .observe(
-                        cluster,
-                        new Purpose.Answer(focus, around.remembering()),
-                        Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
-        var vitals = new HashMap<>(pending.exam().endpoints());
-        vitals.replaceAll((endpoint, read) -> poll.seen()
-                .exam()
-                .of(endpoint)
-                .map(known -> mergeVitals(known, read))
-                .orElse(read));
-        return pending.with(
-                new Examination(pending.exam().hosts(), vitals, around.runs().apply(pending.name()), history.past()));
+        var purpose = new Purpose.Answer(focus, around.remembering());
+        var seen =
+                new Observer(around.clock()).observe(cluster, purpose, Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
+        var polled = poll.seen().exam();
+        var vitals = new HashMap<>(seen.exam().endpoints());
+        vitals.replaceAll((url, read) ->
+                polled.of(url).map(known -> mergeVitals(known, read)).orElse(read));
+        return seen.with(
+                new Examination(seen.exam().hosts(), vitals, around.runs().apply(seen.name()), history.past()));
     }
 
     /// Takes the older of the watch's samples, since the newer one may be seconds old. The background observation

@@ -72,13 +72,15 @@ public final class ClusterHistory {
         MemberSeries(Address host) {
             this.host = host;
         }
+
+        Past.Course toCourse() {
+            return new Past.Course(recent, sizes);
+        }
     }
 
     public synchronized Past past() {
         var members = new HashMap<Address, Past.Course>();
-        tracks.values()
-                .forEach(memberSeries ->
-                        members.put(memberSeries.host, new Past.Course(memberSeries.recent, memberSeries.sizes)));
+        tracks.values().forEach(series -> members.put(series.host, series.toCourse()));
         return new Past(members, events, deletion);
     }
 
@@ -88,11 +90,9 @@ public final class ClusterHistory {
 
     synchronized HistoryRows toRows() {
         var members = new HashMap<>(restored);
-        tracks.forEach((endpoint, memberSeries) -> members.put(
+        tracks.forEach((endpoint, series) -> members.put(
                 endpoint.toString(),
-                new HistoryRows.Member(
-                        new Past.Course(memberSeries.recent, memberSeries.sizes),
-                        Duration.ofSeconds(memberSeries.secondsBetweenSizes))));
+                new HistoryRows.Member(series.toCourse(), Duration.ofSeconds(series.secondsBetweenSizes))));
         return new HistoryRows(members, List.copyOf(events), leader, alarms, lostQuorum, deletion);
     }
 
@@ -124,13 +124,13 @@ public final class ClusterHistory {
     }
 
     private MemberSeries newTrack(Url endpoint, Address host) {
-        var memberSeries = new MemberSeries(host);
+        var series = new MemberSeries(host);
         Optional.ofNullable(restored.get(endpoint.toString())).ifPresent(member -> {
-            memberSeries.recent.addAll(member.course().recent());
-            memberSeries.sizes.addAll(member.course().sizes());
-            memberSeries.secondsBetweenSizes = member.betweenSizes().toSeconds();
+            series.recent.addAll(member.course().recent());
+            series.sizes.addAll(member.course().sizes());
+            series.secondsBetweenSizes = member.betweenSizes().toSeconds();
         });
-        return memberSeries;
+        return series;
     }
 
     /// `sampled`: the observation's metrics are new.
@@ -141,18 +141,17 @@ public final class ClusterHistory {
         tracks.keySet().retainAll(asked);
         for (var view : seen.endpoints()) {
             var host = view.endpoint().address();
-            var memberSeries =
-                    tracks.computeIfAbsent(dialed.apply(view.endpoint()), endpoint -> newTrack(endpoint, host));
-            memberSeries.host = host;
+            var series = tracks.computeIfAbsent(dialed.apply(view.endpoint()), endpoint -> newTrack(endpoint, host));
+            series.host = host;
             if (sampled) {
-                seen.exam().of(view.endpoint()).ifPresent(vitals -> addMetrics(memberSeries, vitals, seen.at()));
+                seen.exam().of(view.endpoint()).ifPresent(vitals -> addMetrics(series, vitals, seen.at()));
             }
-            addPoint(memberSeries, toPoint(view, memberSeries, seen.at()), view);
+            addPoint(series, toPoint(view, series, seen.at()), view);
         }
         restored.clear();
     }
 
-    private static Past.Point toPoint(EndpointView view, MemberSeries memberSeries, Instant at) {
+    private static Past.Point toPoint(EndpointView view, MemberSeries series, Instant at) {
         var none = Past.Point.NOT_READ;
         return view instanceof EndpointView.Answered(_, var evidence, var status, _)
                 ? new Past.Point(
@@ -160,7 +159,7 @@ public final class ClusterHistory {
                         true,
                         status.leader().equals(status.memberId()),
                         (int) evidence.took().toMillis(),
-                        memberSeries.fsyncMillis,
+                        series.fsyncMillis,
                         status.dbBytes(),
                         status.dbInUseBytes() == 0 ? none : status.dbInUseBytes())
                 : new Past.Point(at.getEpochSecond(), false, false, none, none, none, none);
@@ -180,58 +179,56 @@ public final class ClusterHistory {
         };
     }
 
-    private void addPoint(MemberSeries memberSeries, Past.Point point, EndpointView view) {
-        var before = memberSeries.recent.isEmpty() ? point : memberSeries.recent.getLast();
+    private void addPoint(MemberSeries series, Past.Point point, EndpointView view) {
+        var before = series.recent.isEmpty() ? point : series.recent.getLast();
         if (before.up() != point.up()) {
-            addEvent(point.at(), memberSeries.host + describeTransition(view));
+            addEvent(point.at(), series.host + describeTransition(view));
         }
-        if (memberSeries.recent.isEmpty()
+        if (series.recent.isEmpty()
                 || before.up() != point.up()
                 || before.leader() != point.leader()
                 || Math.abs(point.second() - before.second()) >= BETWEEN_POINTS.toSeconds()) {
-            appendBounded(memberSeries.recent, point, POINTS);
+            appendBounded(series.recent, point, POINTS);
             if (point.up()) {
-                addSizePoint(memberSeries, point);
+                addSizePoint(series, point);
             }
         }
     }
 
     /// When the list is full, every other point goes, and new ones come half as often.
-    private static void addSizePoint(MemberSeries memberSeries, Past.Point point) {
-        var sizes = memberSeries.sizes;
-        if (!sizes.isEmpty() && point.second() - sizes.getLast().second() < memberSeries.secondsBetweenSizes) {
+    private static void addSizePoint(MemberSeries series, Past.Point point) {
+        var sizes = series.sizes;
+        if (!sizes.isEmpty() && point.second() - sizes.getLast().second() < series.secondsBetweenSizes) {
             return;
         }
-        if (sizes.size() == SIZES && memberSeries.secondsBetweenSizes * 2 * SIZES <= SIZES_KEPT.toSeconds()) {
+        if (sizes.size() == SIZES && series.secondsBetweenSizes * 2 * SIZES <= SIZES_KEPT.toSeconds()) {
             for (var index = SIZES - 1; index > 0; index -= 2) {
                 sizes.remove(index);
             }
-            memberSeries.secondsBetweenSizes *= 2;
+            series.secondsBetweenSizes *= 2;
         }
         appendBounded(sizes, point, SIZES);
     }
 
-    private void addMetrics(MemberSeries memberSeries, Vitals vitals, Instant at) {
+    private void addMetrics(MemberSeries series, Vitals vitals, Instant at) {
         var started = vitals.latest().flatMap(Metrics::started);
         if (started.isPresent()) {
-            if (memberSeries.started.isPresent() && !memberSeries.started.equals(started)) {
-                addEvent(at, "etcd on " + memberSeries.host + " was started anew.");
+            if (series.started.isPresent() && !series.started.equals(started)) {
+                addEvent(at, "etcd on " + series.host + " was started anew.");
             }
-            memberSeries.started = started;
+            series.started = started;
         }
         var syncs = vitals.gained().map(gain -> gain.timesOf(Metric.WAL_FSYNC)).filter(times -> times.count() > 0);
-        memberSeries.fsyncMillis =
+        series.fsyncMillis =
                 syncs.map(times -> (int) times.nearlyAllWithin().toMillis()).orElse(Past.Point.NOT_READ);
         if (syncs.isEmpty()) {
             return;
         }
-        var slow = memberSeries.fsyncMillis > (memberSeries.slow ? SLOW_FSYNC_MILLIS / 2 : SLOW_FSYNC_MILLIS);
-        if (slow != memberSeries.slow && (slow || syncs.get().count() >= ENOUGH_SYNCS)) {
-            memberSeries.slow = slow;
-            addEvent(
-                    at,
-                    "fsync on " + memberSeries.host + (slow ? " rose to " : " fell to ")
-                            + Amounts.duration(Duration.ofMillis(memberSeries.fsyncMillis)) + ".");
+        var slow = series.fsyncMillis > (series.slow ? SLOW_FSYNC_MILLIS / 2 : SLOW_FSYNC_MILLIS);
+        if (slow != series.slow && (slow || syncs.get().count() >= ENOUGH_SYNCS)) {
+            series.slow = slow;
+            var time = Amounts.duration(Duration.ofMillis(series.fsyncMillis));
+            addEvent(at, "fsync on " + series.host + (slow ? " rose to " : " fell to ") + time + ".");
         }
     }
 
@@ -295,10 +292,8 @@ public final class ClusterHistory {
     synchronized void noteDeletion(Instant at, KeyFall fall) {
         deletion = deletion.filter(known -> known.fall().isInBulk() && !fall.isInBulk())
                 .or(() -> counted.map(now -> new Past.Deletion(at, now.cluster(), fall)));
-        addEvent(
-                at,
-                "The number of keys fell from " + fall.before().keys() + " to "
-                        + fall.after().keys() + ".");
+        var change = "from " + fall.before().keys() + " to " + fall.after().keys();
+        addEvent(at, "The number of keys fell " + change + ".");
     }
 
     private void addEvent(Instant at, String text) {

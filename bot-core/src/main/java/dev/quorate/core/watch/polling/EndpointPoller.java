@@ -159,11 +159,8 @@ public final class EndpointPoller {
             noteDeletion(read);
         }
         var seen = withPast(read);
-        return toResult(
-                seen,
-                Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past()))),
-                signs,
-                findDefragmenting(seen));
+        var findings = Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past())));
+        return toResult(seen, findings, signs, findDefragmenting(seen));
     }
 
     /// A record that cannot be read must not hide an outage.
@@ -214,12 +211,8 @@ public final class EndpointPoller {
     }
 
     private static boolean hasFinishedDefrag(EndpointView view, ClusterState seen) {
-        return seen.exam()
-                        .of(view.endpoint())
-                        .flatMap(Vitals::gained)
-                        .flatMap(gain -> gain.of(Metric.DEFRAGS))
-                        .orElse(0L)
-                > 0;
+        var gained = seen.exam().of(view.endpoint()).flatMap(Vitals::gained);
+        return gained.flatMap(gain -> gain.of(Metric.DEFRAGS)).orElse(0L) > 0;
     }
 
     private PollResult reuseFindings(ClusterState polled, PollResult before) {
@@ -264,14 +257,13 @@ public final class EndpointPoller {
         var due = lastHandshakes
                 .map(then -> now.minus(then).compareTo(changed ? AFTER_A_CHANGE : BETWEEN_HANDSHAKES) >= 0)
                 .orElse(true);
-        if (!due
-                || polled.endpoints().stream()
-                        .noneMatch(view -> view.endpoint().scheme().equals("https"))) {
+        var urls = polled.endpoints().stream().map(EndpointView::endpoint);
+        if (!due || urls.noneMatch(url -> url.scheme().equals("https"))) {
             return Examination.NONE;
         }
         lastHandshakes = Optional.of(now);
-        return observer.observe(cluster, new Purpose.MoreDetails(polled), Set.of(Detail.CERTIFICATES))
-                .exam();
+        var read = observer.observe(cluster, new Purpose.MoreDetails(polled), Set.of(Detail.CERTIFICATES));
+        return read.exam();
     }
 
     private Vitals readVitals(Url endpoint, Examination ports) {

@@ -65,12 +65,10 @@ record HistoryRows(
         var recent = new HashMap<String, List<Past.Point>>();
         rowsOfKind("recent", rows).forEach(row -> recent.put(row.get(1), parsePoints(row, 2)));
         var members = new HashMap<String, Member>();
-        rowsOfKind("sizes", rows)
-                .forEach(row -> members.put(
-                        row.get(1),
-                        new Member(
-                                new Past.Course(recent.getOrDefault(row.get(1), List.of()), parsePoints(row, 3)),
-                                Duration.parse(row.get(2)))));
+        rowsOfKind("sizes", rows).forEach(row -> {
+            var course = new Past.Course(recent.getOrDefault(row.get(1), List.of()), parsePoints(row, 3));
+            members.put(row.get(1), new Member(course, Duration.parse(row.get(2))));
+        });
         return new HistoryRows(
                 members,
                 rowsOfKind("event", rows)

@@ -35,9 +35,8 @@ public record PollResult(
     /// The same moment, as an observation of the hosts shows it.
     public PollResult withDiagnosis(ClusterState withHosts, List<Finding> causes) {
         var lost = new HashSet<>(losses);
-        if (!planned.lostWrites()
-                && causes.stream()
-                        .anyMatch(cause -> Findings.isLostData(cause) && cause.subject() instanceof Subject.Host)) {
+        var onHosts = causes.stream().filter(cause -> cause.subject() instanceof Subject.Host);
+        if (!planned.lostWrites() && onHosts.anyMatch(Findings::isLostData)) {
             lost.add(FaultKeys.DATA_AHEAD);
         }
         return new PollResult(withHosts, causes, signs, defragmenting, planned, lost, deletion);

@@ -30,6 +30,6 @@ public record WatchEnvironment(
         Function<ClusterName, ExpectedDisruption> planned,
         Function<Inventory, Planner> planners,
         BiConsumer<Place, Notice.Incident> rooms,
-        WatchStore notebook,
+        WatchStore store,
         People people,
         Clock clock) {}

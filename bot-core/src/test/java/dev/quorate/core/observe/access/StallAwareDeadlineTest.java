@@ -148,9 +148,10 @@ final class StallAwareDeadlineTest {
     @Test
     void a_fire_drill_takes_no_unknown_member_for_dead() throws Exception {
         machine.holdsUp(FOR_EVER, 3);
-        var drill = new RepairPreflight(List.of(), Disk.ENDLESS, machine);
+        var preflight = new RepairPreflight(List.of(), Disk.ENDLESS, machine);
 
-        assertThat(drill.check(clusterPorts, drill.observe(clusterPorts), Optional.empty()))
+        assertThat(preflight.check(
+                        clusterPorts, new Observer(machine).observe(clusterPorts, Purpose.DECISION), Optional.empty()))
                 .isEqualTo(new RepairPreflight.TooSlow());
     }
 
