@@ -197,13 +197,33 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     }
 
     private CallOutcome toSuccess(Action.OnHost action, List<String> lines) {
-        if (action instanceof Action.UnmaskAndReload(_, var unit)) {
-            return toReloadOutcome(action, unit, lines);
-        }
-        if (action instanceof Action.Reload(_, var unit)) {
-            return toReloadOutcome(action, unit, lines);
-        }
-        return new CallOutcome.Done(redaction.redactLines(lines.stream()).toList());
+        return switch (action) {
+            case Action.UnmaskAndReload(_, var unit) -> toReloadOutcome(action, unit, lines);
+            case Action.Reload(_, var unit) -> toReloadOutcome(action, unit, lines);
+            case Action.Fence _,
+                    Action.StopMember _,
+                    Action.UnmaskAndStart _,
+                    Action.SetAside _,
+                    Action.PutBack _,
+                    Action.WriteDropIn _,
+                    Action.RemoveDropIn _,
+                    Action.WriteSettings _,
+                    Action.RemoveSettings _,
+                    Action.MoveManifest _,
+                    Action.Mount _,
+                    Action.ChangeOwner _,
+                    Action.OnCertificates _,
+                    Action.Disable _,
+                    Action.Enable _,
+                    Action.CopyData _,
+                    Action.CommitLog _,
+                    Action.BackUpData _,
+                    Action.SendSnapshot _,
+                    Action.RestoreData _,
+                    Action.StartDependents _,
+                    Action.Starts _ ->
+                new CallOutcome.Done(redaction.redactLines(lines.stream()).toList());
+        };
     }
 
     private CallOutcome toReloadOutcome(Action.OnHost action, String unit, List<String> lines) {
