@@ -213,7 +213,7 @@ final class HostObserver {
         return switch (connection.run(command, deadline)) {
             case ScriptOutcome.NotSent(var obstacle, var why, var instead) -> new Failed(obstacle, why, instead);
             case ScriptOutcome.Lost(var obstacle, var why) ->
-                new Failed(obstacle, why + " while we looked", "I only read there, so it is safe to ask again.");
+                new Failed(obstacle, why + " while I read", "I only read there, so it is safe to ask again.");
             case ScriptOutcome.Exited exited -> parseOutput(host, connection, exited, directory, known);
         };
     }

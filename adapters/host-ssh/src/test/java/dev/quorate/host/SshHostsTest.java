@@ -437,7 +437,7 @@ final class SshHostsTest {
                 .isInstanceOfSatisfying(
                         CallOutcome.Unknown.class,
                         unknown -> assertThat(unknown.why()).contains("the connection broke"));
-        assertThat(unreached().why()).contains("the connection broke while we looked");
+        assertThat(unreached().why()).contains("the connection broke while I read");
     }
 
     @Test

@@ -70,7 +70,7 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
                                 "I still call people here. If that does not wake them, use your pager by hand."),
                         Report.Row.text("I keep trying, and will say here when it works again."))
                 : List.of(
-                        Report.Row.headline("I am late with my looks. That says nothing about etcd."),
+                        Report.Row.headline("I am late with my observations. That says nothing about etcd."),
                         Report.Row.text("I may tell of an outage later than usual."),
                         Report.Row.text("Unless my log shows an error, my own machine is short of CPU. "
                                 + SlowBotDetector.CURE));

@@ -252,7 +252,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     private String describeState() {
         return poll.map(now -> StatusHeadline.of(
                         now.seen(), faultDiagnoser.currentAdvice(now).findings()))
-                .orElse("I have not looked at " + name() + " yet.");
+                .orElse("I have not observed " + name() + " yet.");
     }
 
     List<String> describeOpenNotices() {

@@ -71,7 +71,7 @@ final class HeartbeatSender {
             return Optional.of("no cluster has `watch: true`");
         }
         if (watched.stream().anyMatch(watch -> !watch.hasObserved() || isLateFor.test(watch.name()))) {
-            return Optional.of("I have not looked at every cluster in time");
+            return Optional.of("I have not observed every cluster in time");
         }
         return watched.stream().anyMatch(ClusterWatch::seesCluster)
                         || watched.stream().allMatch(ClusterWatch::isQuiet)

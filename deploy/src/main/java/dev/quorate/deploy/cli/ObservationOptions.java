@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// What `health` and `diagnose` observe, and how they print it. `config` is empty where none was named.
 public record ObservationOptions(
         Optional<Path> config, Optional<String> cluster, ConnectionOptions hints, boolean watch, boolean json) {
-    private static final Option<Boolean> WATCH = Option.flag("--watch", "Look every 2 s, and print each change.");
+    private static final Option<Boolean> WATCH = Option.flag("--watch", "Repeat every 2 s, and print each change.");
 
     static final List<Option<?>> ALL = Stream.concat(
                     EtcdOptions.ALL.stream(), Stream.<Option<?>>of(Option.CONFIG, Option.JSON, WATCH))

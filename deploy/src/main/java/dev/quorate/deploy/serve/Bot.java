@@ -90,9 +90,9 @@ final class Bot {
         this.store = store;
         this.clusterConnector = clusterConnector;
         this.clock = clock;
-        closeOnStop(store.journal());
-        takeover = closeOnStop(
-                new AuditRecordTakeover(store.journal(), StoreRollback.bookmarkFor(configuration.store()), reloads));
+        closeOnStop(store.auditRecord());
+        takeover = closeOnStop(new AuditRecordTakeover(
+                store.auditRecord(), StoreRollback.bookmarkFor(configuration.store()), reloads));
         var kept = store.store();
         var clusters =
                 configuration.clusters().stream().map(this::connectCluster).toList();
@@ -143,7 +143,7 @@ final class Bot {
         runPeriodically(TRIM, "idle connections", clusterConnector::closeIdle);
         var heartbeat = new LoopHeartbeat(clock);
         runPeriodically(TICK, "expiry", () -> heartbeat.runRound(engine::tick));
-        var forgeries = new ForgeryMonitor(store.journal(), engine::announce, clock);
+        var forgeries = new ForgeryMonitor(store.auditRecord(), engine::announce, clock);
         runWhileLeading(TICK, "forged deliveries", forgeries::checkDeliveries);
         runWhileLeading(TRIM, "forged events", forgeries::checkAuditRecord);
         if (store.lease().isPresent()) {
@@ -151,7 +151,7 @@ final class Bot {
             consoles.forEach(console -> runWhileLeading(
                     TRIM,
                     "old lines for other consoles",
-                    () -> StandbyRelay.trim(store.journal().outbox(), console.chat())));
+                    () -> StandbyRelay.trim(store.auditRecord().outbox(), console.chat())));
         }
         closeOnStop(web.addLeaderRoutes(site.map(WebSite::routes).orElse(Routes.NONE)));
         beforeListening.run();
@@ -179,7 +179,7 @@ final class Bot {
 
     private LeaderResources leaderStatus(LoopHeartbeat heartbeat) {
         var backlogs =
-                new ChatBacklogCounter(services.stream().map(Connection::chat).toList(), store.journal());
+                new ChatBacklogCounter(services.stream().map(Connection::chat).toList(), store.auditRecord());
         if (configuration.http().isPresent()) {
             runWhileLeading(COUNT, "backlogs", backlogs::refresh);
         }
@@ -188,10 +188,10 @@ final class Bot {
 
     private WebSite createSite(WebPageAddress address) {
         var proxy = configuration.http().flatMap(HttpSettings::proxy);
-        var texts = new PageRunTexts(store.journal().store());
+        var texts = new PageRunTexts(store.auditRecord().store());
         return new WebSite(
                 new WebSite.Settings(address, configuration.people(), configuration.inventories(), proxy),
-                new WebSite.Sources(engine.watch(), store.journal(), texts, clusterConnector.redaction(), clock),
+                new WebSite.Sources(engine.watch(), store.auditRecord(), texts, clusterConnector.redaction(), clock),
                 web.sessions(clock));
     }
 

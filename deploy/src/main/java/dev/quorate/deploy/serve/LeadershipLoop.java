@@ -109,7 +109,7 @@ public final class LeadershipLoop {
     private void startTurn(OpenStore store, Runnable whenQuiet) throws CannotListen {
         synchronized (starting) {
             if (over.get()) {
-                store.journal().close();
+                store.auditRecord().close();
                 whenQuiet.run();
                 return;
             }
@@ -135,7 +135,7 @@ public final class LeadershipLoop {
             });
             return new LeaderTurn(new Bot(configuration, store, clusterConnector, clock, web, reloads), whenQuiet);
         } catch (RuntimeException e) {
-            store.journal().close();
+            store.auditRecord().close();
             whenQuiet.run();
             throw e;
         }

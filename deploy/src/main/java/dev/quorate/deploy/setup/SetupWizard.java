@@ -174,7 +174,7 @@ public final class SetupWizard {
                 "    cluster-id: \"" + found.id().hex() + "\"",
                 "Quorate refuses to plan for any other cluster. A restore changes the id.");
         writeKey("    rooms: [\"console:ops\"]", "Where its plans are asked for and approved.");
-        writeKey("    watch: true", "Look at it all the time, and tell its rooms what changes. This only reads.");
+        writeKey("    watch: true", "Watch it all the time, and tell its rooms what changes. This only reads.");
         if (found.endpoints().getFirst().scheme().equals("https")) {
             var tls = found.access()
                     .tls()

@@ -115,11 +115,11 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /// One period of leadership, from acquiring the lease to losing it.
-    public record Term(OpenStore open, PostgresqlAuditRecord journal, Thread beats) {
+    public record Term(OpenStore open, PostgresqlAuditRecord auditRecord, Thread beats) {
         /// Blocks until the lease is lost, and returns the reason.
         public String awaitEnd() throws InterruptedException {
             beats.join();
-            return journal.lease().lossReason();
+            return auditRecord.lease().lossReason();
         }
     }
 
@@ -127,7 +127,7 @@ public final class LeaderElection implements AutoCloseable {
     /// the store is down, the release is retried with each poll until the store answers.
     public void releaseLease(Term term) {
         try {
-            term.journal().releaseLease();
+            term.auditRecord().releaseLease();
             unreleased = Optional.empty();
         } catch (StoreException e) {
             LOG.warn("the lease was not given back yet: {}", e.getMessage());
@@ -138,7 +138,7 @@ public final class LeaderElection implements AutoCloseable {
     private Optional<PostgresqlAuditRecord> tryAcquireLease() {
         try {
             if (unreleased.isPresent()) {
-                unreleased.get().journal().releaseLease();
+                unreleased.get().auditRecord().releaseLease();
                 unreleased = Optional.empty();
             }
             var audit = leaseCandidate.tryLead();

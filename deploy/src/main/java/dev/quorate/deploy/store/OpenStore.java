@@ -21,21 +21,21 @@ import java.util.Optional;
 ///
 /// - `folder`: this bot's own
 /// - `lease`: the lease by which it leads; empty if the store allows only one bot
-public record OpenStore(SqlAuditRecord journal, Path folder, Optional<LeaderLease> lease) {
+public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<LeaderLease> lease) {
 
     /// For a file that only this bot uses.
-    public static OpenStore forSingleBot(StoreSettings.Sqlite store, SqliteAuditRecord journal) {
-        return new OpenStore(journal, store.folder(), Optional.empty());
+    public static OpenStore forSingleBot(StoreSettings.Sqlite store, SqliteAuditRecord auditRecord) {
+        return new OpenStore(auditRecord, store.folder(), Optional.empty());
     }
 
-    static OpenStore forLeader(StoreSettings.Postgresql store, PostgresqlAuditRecord journal) {
-        return new OpenStore(journal, store.folder(), Optional.of(journal.lease()));
+    static OpenStore forLeader(StoreSettings.Postgresql store, PostgresqlAuditRecord auditRecord) {
+        return new OpenStore(auditRecord, store.folder(), Optional.of(auditRecord.lease()));
     }
 
     /// Returns everything that the engine stores. With a remote database, free space can be checked in advance only
     /// for our own folder, where snapshots are saved.
     public dev.quorate.core.port.store.Store store() {
-        var kept = journal.store();
+        var kept = auditRecord.store();
         var disk = lease.isEmpty() ? kept.disk() : new StoreDisk(folder);
         return new dev.quorate.core.port.store.Store(
                 kept.auditRecord(),
@@ -77,7 +77,7 @@ public record OpenStore(SqlAuditRecord journal, Path folder, Optional<LeaderLeas
 
     /// Describes the first mismatch between the record and its hashes, or returns empty if there is none.
     public Optional<String> findHashMismatch() {
-        return switch (journal.verify(Optional.empty())) {
+        return switch (auditRecord.verify(Optional.empty())) {
             case RecordVerification.Intact _ -> Optional.empty();
             case RecordVerification.Broken(var first) -> Optional.of(first);
         };

@@ -90,7 +90,7 @@ public final class KeptCluster {
         synchronized (cluster) {
             switch (method.getName()) {
                 case "call", "save" -> note("call", ChangeLogCodec.of((EtcdCall) arguments[0], (Url) arguments[1]));
-                case "act", "actAndObserve" -> note("act", ChangeLogCodec.of((Action.OnHost) arguments[0]));
+                case "execute", "executeAndObserve" -> note("act", ChangeLogCodec.of((Action.OnHost) arguments[0]));
                 default -> {}
             }
             try {

@@ -64,8 +64,8 @@ final class LeaderElectionTest {
             assertThat(first.open().mayAct()).isFalse();
             var second = bob.awaitLeadership(() -> {});
             assertThat(second.open().mayAct()).isTrue();
-            assertThat(second.journal().lease().epoch())
-                    .isGreaterThan(first.journal().lease().epoch());
+            assertThat(second.auditRecord().lease().epoch())
+                    .isGreaterThan(first.auditRecord().lease().epoch());
             bob.releaseLease(second);
         }
     }

@@ -78,7 +78,7 @@ final class ReleasedStore {
             var store = new StoreSettings.Postgresql(
                     database.address(), password, Optional.empty(), folder, Duration.ofMinutes(5));
             try (var election = new LeaderElection(store, new ReleasedStoreTest.WithoutPauses());
-                    var journal = election.tryToLead().orElseThrow().journal()) {
+                    var journal = election.tryToLead().orElseThrow().auditRecord()) {
                 use.of(journal);
             }
         }

@@ -62,7 +62,7 @@ final class ReleasedStoreTest {
                 isReadBeforeABotOfTodayStarts(reading);
             }
             try (var election = new LeaderElection(store, new WithoutPauses());
-                    var journal = election.tryToLead().orElseThrow().journal()) {
+                    var journal = election.tryToLead().orElseThrow().auditRecord()) {
                 isWholeAndGoesOn(journal);
             }
         }

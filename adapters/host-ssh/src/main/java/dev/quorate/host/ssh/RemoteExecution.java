@@ -70,7 +70,7 @@ final class RemoteExecution {
             Thread.currentThread().interrupt();
             return answer;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a visit failed by a bug of ours", e.getCause());
+            throw new IllegalStateException("an SSH call failed by a bug of ours", e.getCause());
         }
     }
 

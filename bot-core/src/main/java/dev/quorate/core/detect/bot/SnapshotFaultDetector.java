@@ -33,7 +33,7 @@ public final class SnapshotFaultDetector implements Detector {
             Layer.CLUSTER,
             Severity.WARNING,
             "New snapshots are only on the bot's disk.",
-            "The off-site place hangs, is full, or refuses the bot.",
+            "The off-site storage hangs, is full, or refuses the bot.",
             "`quorate check` on the bot's machine.");
     static final Code TEST = new Code(
             "snapshot-not-tested",

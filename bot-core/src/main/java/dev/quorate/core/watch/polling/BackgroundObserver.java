@@ -44,7 +44,15 @@ public final class BackgroundObserver {
     }
 
     /// An observation that was started in this situation.
-    private record PendingObservation(Situation situation, CompletableFuture<Optional<ClusterState>> result) {}
+    private final class PendingObservation {
+        private final Situation situation;
+        private final CompletableFuture<Optional<ClusterState>> result;
+
+        PendingObservation(PollResult poll, Situation situation) {
+            this.situation = situation;
+            result = CompletableFuture.supplyAsync(() -> observeInTurn(poll, situation), threads);
+        }
+    }
 
     private final ClusterReader cluster;
     private final WatchEnvironment around;
@@ -88,8 +96,7 @@ public final class BackgroundObserver {
                 return Optional.empty();
             }
             hasHadItsRound = false;
-            begun = Optional.of(new PendingObservation(
-                    situation, CompletableFuture.supplyAsync(() -> observeInTurn(poll, situation), threads)));
+            begun = Optional.of(new PendingObservation(poll, situation));
         }
         try {
             var seen = begun.orElseThrow().result.get((isNew ? first : further).toMillis(), TimeUnit.MILLISECONDS);

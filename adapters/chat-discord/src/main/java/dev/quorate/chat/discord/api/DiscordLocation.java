@@ -39,7 +39,7 @@ public record DiscordLocation(String channel, Kind kind, String at, String user)
     /// Throws if an id is not in Discord's format. Nothing else may get into a Place.
     public DiscordLocation {
         if (!isId(channel) || !isId(at) || !isId(user)) {
-            throw new IllegalArgumentException("not a spot in Discord");
+            throw new IllegalArgumentException("not a location in Discord");
         }
     }
 

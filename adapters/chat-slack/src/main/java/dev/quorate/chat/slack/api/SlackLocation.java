@@ -41,7 +41,7 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
         if (!CHANNEL.matcher(channel).matches()
                 || !USER.matcher(user).matches()
                 || !(kind == Kind.COMMAND ? ID : TS).matcher(at).matches()) {
-            throw new IllegalArgumentException("not a spot in Slack");
+            throw new IllegalArgumentException("not a location in Slack");
         }
     }
 
