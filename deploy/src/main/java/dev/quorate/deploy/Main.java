@@ -10,7 +10,7 @@ public final class Main {
 
     public static void main(String[] arguments) {
         SystemResolver.keepStaleAddresses();
-        JavaProxyDefaults.correct();
+        JavaProxyDefaults.fixDefaults();
         System.exit(new Cli(System.out, System.err).run(arguments));
     }
 }

@@ -88,17 +88,17 @@ public abstract class ChatContract {
 
     @Test
     void a_card_is_in_its_room_once_however_often_it_changes() {
-        chat().tell(place("ops", "t1"), card(RunState.WAITING, "20261122-021140-one"));
-        chat().tell(place("ops", "t1"), card(RunState.RUNNING, "20261122-021140-one"));
-        chat().tell(place("ops", "t1"), card(RunState.DONE, "20261122-021140-one"));
+        chat().showNotice(place("ops", "t1"), card(RunState.WAITING, "20261122-021140-one"));
+        chat().showNotice(place("ops", "t1"), card(RunState.RUNNING, "20261122-021140-one"));
+        chat().showNotice(place("ops", "t1"), card(RunState.DONE, "20261122-021140-one"));
         assertThat(lines(room("ops")).stream().filter(line -> line.contains(STEP)))
                 .hasSize(1);
     }
 
     @Test
     void each_run_has_a_card_of_its_own() {
-        chat().tell(place("ops", "t1"), card(RunState.WAITING, "20261122-021140-one"));
-        chat().tell(place("ops", "t2"), card(RunState.WAITING, "20261122-021140-two"));
+        chat().showNotice(place("ops", "t1"), card(RunState.WAITING, "20261122-021140-one"));
+        chat().showNotice(place("ops", "t2"), card(RunState.WAITING, "20261122-021140-two"));
         assertThat(lines(room("ops")).stream().filter(line -> line.contains(STEP)))
                 .hasSize(2);
     }
@@ -114,7 +114,7 @@ public abstract class ChatContract {
     }
 
     private void say(Place place, String text) {
-        chat().tell(place, new Notice.Answered(text));
+        chat().showNotice(place, new Notice.Answered(text));
     }
 
     private String room(String name) {

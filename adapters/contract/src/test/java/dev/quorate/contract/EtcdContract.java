@@ -135,7 +135,7 @@ public abstract class EtcdContract {
     void members_with_the_same_data_tell_the_same_hash() {
         var revision = current(settled().getFirst()).revision();
         var hashes = endpoints().stream()
-                .map(endpoint -> etcd().hash(endpoint, revision, Await.DEADLINE))
+                .map(endpoint -> etcd().readHash(endpoint, revision, Await.DEADLINE))
                 .toList();
         assertThat(hashes)
                 .hasSize(3)
@@ -149,7 +149,7 @@ public abstract class EtcdContract {
     @Test
     void a_revision_that_is_yet_to_come_has_no_hash() {
         var revision = current(settled().getFirst()).revision();
-        assertThat(etcd().hash(endpoints().getFirst(), revision + 1000, Await.DEADLINE))
+        assertThat(etcd().readHash(endpoints().getFirst(), revision + 1000, Await.DEADLINE))
                 .isEqualTo(new DataHash.Behind());
     }
 
@@ -158,9 +158,9 @@ public abstract class EtcdContract {
         settled();
         killMember(1);
         freezeMember(2);
-        assertThat(etcd().hash(endpoints().get(1), 1, Await.DEADLINE))
+        assertThat(etcd().readHash(endpoints().get(1), 1, Await.DEADLINE))
                 .isEqualTo(new DataHash.Failed("connection refused"));
-        assertThat(etcd().hash(endpoints().get(2), 1, SHORT))
+        assertThat(etcd().readHash(endpoints().get(2), 1, SHORT))
                 .isEqualTo(new DataHash.Failed("no answer within " + SHORT.toMillis() + " ms"));
         thawMember(2);
     }

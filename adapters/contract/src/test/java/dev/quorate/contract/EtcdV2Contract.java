@@ -21,7 +21,7 @@ public abstract class EtcdV2Contract extends EtcdContract {
                 new EtcdCall.Save("never.db"))) {
             assertThat(call(call, leader.endpoint())).as(call.toString()).isInstanceOf(CallOutcome.Refused.class);
         }
-        assertThat(etcd().snapshots()).isEmpty();
+        assertThat(etcd().listSnapshots()).isEmpty();
         assertThat(current(leader(settled())).members())
                 .isEqualTo(current(leader).members());
     }

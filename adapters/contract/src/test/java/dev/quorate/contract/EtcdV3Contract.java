@@ -72,9 +72,9 @@ public abstract class EtcdV3Contract extends EtcdContract {
     void a_snapshot_is_kept_under_its_name_once() {
         var revision = current(settled().getFirst()).revision();
         var via = endpoints().getFirst();
-        assertThat(etcd().snapshots()).isEmpty();
+        assertThat(etcd().listSnapshots()).isEmpty();
         assertThat(save("first.db", via)).isInstanceOf(CallOutcome.Done.class);
-        var kept = etcd().snapshots().getFirst();
+        var kept = etcd().listSnapshots().getFirst();
         assertThat(kept.path()).endsWith("first.db");
         assertThat(kept.bytes()).isPositive();
         assertThat(kept.sha256()).matches("[0-9a-f]{64}");
@@ -83,7 +83,7 @@ public abstract class EtcdV3Contract extends EtcdContract {
         assertThat(save("first.db", via)).isInstanceOf(CallOutcome.Refused.class);
         letTimePass(POLL_INTERVAL);
         assertThat(save("second.db", via)).isInstanceOf(CallOutcome.Done.class);
-        assertThat(etcd().snapshots().getFirst().path()).endsWith("second.db");
+        assertThat(etcd().listSnapshots().getFirst().path()).endsWith("second.db");
     }
 
     @Test
@@ -104,7 +104,7 @@ public abstract class EtcdV3Contract extends EtcdContract {
                                 member.id().equals(learner.id()),
                                 member.peerUrls().getFirst().toString()))
                         .toList());
-        assertThat(etcd().snapshots()).isEmpty();
+        assertThat(etcd().listSnapshots()).isEmpty();
 
         var dead = indexOf(follower(seen));
         killMember(dead);
@@ -117,7 +117,7 @@ public abstract class EtcdV3Contract extends EtcdContract {
         for (var name : List.of("../outside.db", "/outside.db", ".hidden", "..", "", "a b", "a\nb")) {
             assertThat(save(name, endpoints().getFirst())).as(name).isInstanceOf(CallOutcome.Refused.class);
         }
-        assertThat(etcd().snapshots()).isEmpty();
+        assertThat(etcd().listSnapshots()).isEmpty();
     }
 
     @Test
@@ -133,7 +133,7 @@ public abstract class EtcdV3Contract extends EtcdContract {
         settled();
         killMember(1);
         assertThat(save("never.db", endpoints().get(1))).isInstanceOf(CallOutcome.NotNow.class);
-        assertThat(etcd().snapshots()).isEmpty();
+        assertThat(etcd().listSnapshots()).isEmpty();
         assertThat(save("never.db", endpoints().getFirst())).isInstanceOf(CallOutcome.Done.class);
     }
 

@@ -143,7 +143,7 @@ public abstract class HostContract {
                 new Action.UnmaskAndReload(host(), unit()),
                 new Action.RemoveDropIn(host(), unit(), dropIn()),
                 new Action.Reload(host(), unit()))) {
-            var actionResult = hosts().actAndObserve(action, focus(), Await.DEADLINE);
+            var actionResult = hosts().executeAndObserve(action, focus(), Await.DEADLINE);
             assertThat(actionResult.outcome()).as("%s", action).isInstanceOf(CallOutcome.Done.class);
             var after = actionResult.view().flatMap(HostView::seen).orElseThrow();
             var seen = look().seen().orElseThrow();
@@ -159,8 +159,8 @@ public abstract class HostContract {
 
     @Test
     void an_act_that_was_refused_saw_nothing() {
-        var refused =
-                hosts().actAndObserve(new Action.SetAside(host(), dataDirectory(), SUFFIX), focus(), Await.DEADLINE);
+        var refused = hosts().executeAndObserve(
+                        new Action.SetAside(host(), dataDirectory(), SUFFIX), focus(), Await.DEADLINE);
         assertThat(refused.outcome()).isInstanceOf(CallOutcome.Refused.class);
         assertThat(refused.view()).isEmpty();
     }
@@ -348,7 +348,7 @@ public abstract class HostContract {
             assertThat(unreached.why()).isNotEmpty();
             assertThat(unreached.instead()).endsWith(".");
         });
-        assertThat(hosts().act(new Action.Fence(unreachable(), unit()), deadline))
+        assertThat(hosts().execute(new Action.Fence(unreachable(), unit()), deadline))
                 .isNotInstanceOf(CallOutcome.Done.class);
     }
 
@@ -361,11 +361,11 @@ public abstract class HostContract {
     }
 
     protected final CallOutcome act(Action.OnHost action) {
-        return hosts().act(action, Await.DEADLINE);
+        return hosts().execute(action, Await.DEADLINE);
     }
 
     private WalResult readLog(Address host, String directory) {
-        return hosts().readLog(host, directory, Await.DEADLINE);
+        return hosts().readWal(host, directory, Await.DEADLINE);
     }
 
     protected final String dropIn() {

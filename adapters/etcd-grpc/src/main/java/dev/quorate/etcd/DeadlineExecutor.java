@@ -38,13 +38,13 @@ final class DeadlineExecutor implements AutoCloseable {
         return threads;
     }
 
-    interface StatusReader {
+    interface ObservationTask {
         GrpcMemberObserver.Observation read() throws IOException, InterruptedException;
     }
 
     /// Observes one endpoint. `explain` gives the cause of a failed connection or call.
     EndpointView observe(
-            Url endpoint, Duration deadline, StatusReader reader, Function<Exception, NoAnswerCause> explain) {
+            Url endpoint, Duration deadline, ObservationTask reader, Function<Exception, NoAnswerCause> explain) {
         var at = clock.now();
         var start = System.nanoTime();
         Supplier<Evidence> evidence =

@@ -25,8 +25,8 @@ import java.util.concurrent.Future;
 record EndpointVitalsReader(
         EtcdAccess access,
         TlsContextCache trust,
-        RootRoleCheck rootCheck,
-        ContentsReader contents,
+        RootRoleProbe rootCheck,
+        KeyspaceReader contents,
         DeadlineExecutor executor,
         Clock clock) {
 

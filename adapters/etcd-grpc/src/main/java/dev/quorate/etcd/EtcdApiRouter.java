@@ -105,9 +105,10 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
         var time = GrpcDeadlines.after(deadline);
-        return clientFor(findGeneration(endpoint, deadline)).hash(endpoint, revision, GrpcDeadlines.remaining(time));
+        return clientFor(findGeneration(endpoint, deadline))
+                .readHash(endpoint, revision, GrpcDeadlines.remaining(time));
     }
 
     @Override
@@ -150,8 +151,8 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public List<Snapshot> snapshots() {
-        return grpc.snapshots();
+    public List<Snapshot> listSnapshots() {
+        return grpc.listSnapshots();
     }
 
     @Override

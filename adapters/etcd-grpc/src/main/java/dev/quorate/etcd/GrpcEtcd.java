@@ -20,7 +20,7 @@ import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
 import dev.quorate.etcd.snapshot.SnapshotChecksum;
 import dev.quorate.etcd.snapshot.SnapshotDirectory;
-import dev.quorate.etcd.snapshot.SnapshotLoginCheck;
+import dev.quorate.etcd.snapshot.SnapshotLoginVerifier;
 import dev.quorate.etcd.snapshot.SnapshotSaver;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,26 +35,26 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final GrpcDialer dialer;
     private final GrpcMemberObserver observer;
     private final KvHashReader hashReader;
-    private final RootRoleCheck rootCheck;
+    private final RootRoleProbe rootCheck;
     private final EndpointVitalsReader vitalsReader;
     private final MutatingCalls calls;
     private final SnapshotDirectory snapshotDirectory;
     private final AuthTokens authTokens;
-    private final SnapshotLoginCheck snapshotLogins;
+    private final SnapshotLoginVerifier snapshotLogins;
 
     GrpcEtcd(EtcdAccess access, Clock clock) {
         executor = new DeadlineExecutor("etcd-", clock);
         var contextCache = new TlsContextCache(access.tls());
         dialer = new GrpcDialer(contextCache, access.tunnel(), executor.threads(), access.loops());
         snapshotDirectory = new SnapshotDirectory(access.snapshotDirectory());
-        snapshotLogins = new SnapshotLoginCheck(access);
+        snapshotLogins = new SnapshotLoginVerifier(access);
         authTokens = new AuthTokens(access.login(), dialer, executor.threads());
         var anonymous = new AnonymousStatusReader(contextCache, access.tunnel(), executor.threads());
         observer = new GrpcMemberObserver(dialer, authTokens, anonymous);
         hashReader = new KvHashReader(authTokens);
 
-        rootCheck = new RootRoleCheck(authTokens);
-        var contents = new ContentsReader(dialer, authTokens, access.snapshotDirectory());
+        rootCheck = new RootRoleProbe(authTokens);
+        var contents = new KeyspaceReader(dialer, authTokens, access.snapshotDirectory());
         vitalsReader = new EndpointVitalsReader(access, contextCache, rootCheck, contents, executor, clock);
         calls = new MutatingCalls(dialer, authTokens, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
@@ -69,7 +69,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         return observeWith(endpoint, deadline, () -> observer.poll(endpoint, deadline));
     }
 
-    private EndpointView observeWith(Url endpoint, Duration deadline, DeadlineExecutor.StatusReader reader) {
+    private EndpointView observeWith(Url endpoint, Duration deadline, DeadlineExecutor.ObservationTask reader) {
         return executor.observe(endpoint, deadline, reader, e -> NoAnswerCause.of(e, endpoint, deadline));
     }
 
@@ -79,7 +79,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
         return executor.runWithin(deadline, () -> hashReader.readHash(endpoint, revision, deadline))
                 .orElseGet(() ->
                         new DataHash.Failed(NoAnswerCause.timeout(deadline).clause()));
@@ -88,7 +88,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     @Override
     public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
         return executor.runWithin(
-                        deadline, () -> new KeyHistoryCheck(authTokens).findChange(change, endpoint, deadline))
+                        deadline, () -> new SharedChangeFinder(authTokens).findChange(change, endpoint, deadline))
                 .orElse(Shared.UNKNOWN);
     }
 
@@ -102,7 +102,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     @Override
     public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         return executor.runWithin(deadline, () -> rootCheck.check(endpoint, deadline))
-                .orElse(RootRoleCheck.UNANSWERED);
+                .orElse(RootRoleProbe.UNANSWERED);
     }
 
     @Override
@@ -126,7 +126,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public List<Snapshot> snapshots() {
+    public List<Snapshot> listSnapshots() {
         return snapshotLogins.addLoginResults(snapshotDirectory.snapshots(), authTokens.hasToken());
     }
 

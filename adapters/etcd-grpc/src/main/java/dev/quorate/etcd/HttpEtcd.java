@@ -56,7 +56,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
-        DeadlineExecutor.StatusReader reader = () -> {
+        DeadlineExecutor.ObservationTask reader = () -> {
             try (var http = connect(endpoint, deadline)) {
                 return new V2MemberObserver(http, clock, deadline).observe();
             }
@@ -66,7 +66,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     /// Hashes the member's current data, because the v2 API cannot read past revisions.
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
         Callable<DataHash> hashing = () -> {
             try (var http = connect(endpoint, deadline)) {
                 return V2KeyHasher.hash(http, revision);
@@ -141,7 +141,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     /// The v2 API makes no snapshots; the data copies of etcd 2 stay on their hosts.
     @Override
-    public List<Snapshot> snapshots() {
+    public List<Snapshot> listSnapshots() {
         return List.of();
     }
 

@@ -45,7 +45,7 @@ final class KvHashReader {
     private HashKVResponse requestHash(MaintenanceGrpc.MaintenanceBlockingStub etcd, Url endpoint, long revision) {
         var status = etcd.status(StatusRequest.getDefaultInstance());
         var newest = status.getHeader().getRevision();
-        if (status.getDbSize() > EtcdReader.LARGE_BYTES && newest >= revision && !isWarm(endpoint)) {
+        if (status.getDbSize() > EtcdReader.LARGE_BYTES && newest >= revision && !isPageCacheWarm(endpoint)) {
             // This older call touches every page, and holds no lock that a write or a compaction needs. Its result
             // belongs to no revision.
             etcd.hash(HashRequest.getDefaultInstance());
@@ -54,7 +54,7 @@ final class KvHashReader {
         return hashAtRevision(etcd, revision, newest);
     }
 
-    private boolean isWarm(Url endpoint) {
+    private boolean isPageCacheWarm(Url endpoint) {
         var until = warm.get(endpoint);
         return until != null && !until.isExpired();
     }

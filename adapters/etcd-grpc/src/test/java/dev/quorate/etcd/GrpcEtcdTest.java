@@ -150,7 +150,7 @@ final class GrpcEtcdTest extends EtcdV3Contract {
     }
 
     private DataHash hash(long revision) {
-        return etcd.hash(cluster.endpoints().getFirst(), revision, Await.DEADLINE);
+        return etcd.readHash(cluster.endpoints().getFirst(), revision, Await.DEADLINE);
     }
 
     @Override

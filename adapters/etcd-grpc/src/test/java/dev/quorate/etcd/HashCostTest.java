@@ -69,7 +69,7 @@ final class HashCostTest {
 
     private static long hash(GrpcEtcd etcd, Url endpoint, long revision) {
         var began = System.nanoTime();
-        assertThat(etcd.hash(endpoint, revision, Await.DEADLINE)).isInstanceOf(DataHash.Hashed.class);
+        assertThat(etcd.readHash(endpoint, revision, Await.DEADLINE)).isInstanceOf(DataHash.Hashed.class);
         return System.nanoTime() - began;
     }
 

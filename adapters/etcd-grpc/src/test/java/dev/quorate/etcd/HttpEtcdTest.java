@@ -79,11 +79,11 @@ final class HttpEtcdTest extends EtcdV2Contract {
         var at = cluster.endpoints().getFirst();
         eventuallyReading(at);
         put(at, "value=one&ttl=600");
-        var one = etcd.hash(at, 1, Await.DEADLINE);
+        var one = etcd.readHash(at, 1, Await.DEADLINE);
         letTimePass(Duration.ofMillis(1100));
-        assertThat(etcd.hash(at, 1, Await.DEADLINE)).isEqualTo(one).isInstanceOf(DataHash.Hashed.class);
+        assertThat(etcd.readHash(at, 1, Await.DEADLINE)).isEqualTo(one).isInstanceOf(DataHash.Hashed.class);
         put(at, "value=two&ttl=600");
-        assertThat(etcd.hash(at, 1, Await.DEADLINE)).isNotEqualTo(one);
+        assertThat(etcd.readHash(at, 1, Await.DEADLINE)).isNotEqualTo(one);
     }
 
     private static void put(Url endpoint, String form) throws Exception {

@@ -97,10 +97,10 @@ final class LoginInRepairTest {
         assertThat(etcd.probeAdminRights(first, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
         assertThat(etcd.call(new EtcdCall.Save("by-name.db"), first, Await.DEADLINE))
                 .isInstanceOf(CallOutcome.Done.class);
-        assertThat(etcd.snapshots().getFirst().login()).isEqualTo(new SnapshotLogin.Works());
+        assertThat(etcd.listSnapshots().getFirst().login()).isEqualTo(new SnapshotLogin.Works());
         for (var name : List.of("guest", "stranger")) {
             assertThat(bot(tls(made, name), Optional.empty())
-                            .snapshots()
+                            .listSnapshots()
                             .getFirst()
                             .login())
                     .isInstanceOf(SnapshotLogin.Fails.class);

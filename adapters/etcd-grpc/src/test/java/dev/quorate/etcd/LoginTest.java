@@ -145,7 +145,7 @@ final class LoginTest {
         requireLogin();
         save(root, "closed.db");
 
-        assertThat(root.snapshots())
+        assertThat(root.listSnapshots())
                 .map(Snapshot::login)
                 .containsExactly(new SnapshotLogin.Works(), new SnapshotLogin.NotNeeded(true));
         for (var other : List.of("rotated", "", "longer than bcrypt reads ".repeat(4))) {
@@ -178,7 +178,7 @@ final class LoginTest {
     }
 
     private static SnapshotLogin loginOf(GrpcEtcd etcd) {
-        return etcd.snapshots().getFirst().login();
+        return etcd.listSnapshots().getFirst().login();
     }
 
     private void requireLogin() {

@@ -102,7 +102,8 @@ final class RangeKeyReaderTest {
         fill("/sessions/", 20, grant(1));
         var _ = etcd.call(new EtcdCall.Save("keys.db"), endpoint, Await.DEADLINE);
 
-        try (var file = new FileByteSource(Path.of(etcd.snapshots().getFirst().path()))) {
+        try (var file =
+                new FileByteSource(Path.of(etcd.listSnapshots().getFirst().path()))) {
             assertThat(KeyUsageScanner.countKeys(file, 4))
                     .contains(new KeyCount(4, 26, OptionalLong.of(6), OptionalLong.of(3)));
         }

@@ -96,7 +96,7 @@ final class SlowSnapshotTest {
                 .isInstanceOfSatisfying(
                         CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("sent nothing for 2 s, after"));
-        assertThat(etcd.snapshots()).noneMatch(snapshot -> snapshot.path().endsWith("still.db"));
+        assertThat(etcd.listSnapshots()).noneMatch(snapshot -> snapshot.path().endsWith("still.db"));
     }
 
     @Test
@@ -105,7 +105,7 @@ final class SlowSnapshotTest {
         assertThat(save("unwanted.db", Await.DEADLINE, bytes -> arrived.accumulateAndGet(bytes, Math::max) < MIB))
                 .isInstanceOf(CallOutcome.NotNow.class);
         assertThat(arrived).hasValueLessThan((long) KEYS * MIB);
-        assertThat(etcd.snapshots()).noneMatch(snapshot -> snapshot.path().endsWith("unwanted.db"));
+        assertThat(etcd.listSnapshots()).noneMatch(snapshot -> snapshot.path().endsWith("unwanted.db"));
     }
 
     private CallOutcome save(String name, Duration stall, TransferListener transfer) {

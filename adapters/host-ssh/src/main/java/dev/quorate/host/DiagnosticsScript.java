@@ -171,7 +171,7 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
                 .flatMap(unit -> ContainerRun.of(unit.expanded(unit.arguments())))
                 .filter(ContainerRun::detaches)
                 .flatMap(run -> run.values("--name")
-                        .filter(ScriptArguments::isSuffix)
+                        .filter(ScriptArguments::isNameSuffix)
                         .findFirst()
                         .map(name -> run.engine() + " " + name))
                 .orElse("");

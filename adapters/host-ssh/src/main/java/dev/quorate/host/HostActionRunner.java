@@ -166,7 +166,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
             restore.token(),
             restore.peerUrl().toString(),
             Long.toString(restore.bump()),
-            WalHeader.encodeMetadata(RestoredIds.of(restore).orElseThrow()),
+            WalHeader.encodeMetadata(RestoredIdCalculator.computeIds(restore).orElseThrow()),
         };
     }
 
@@ -241,8 +241,9 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     }
 
     private static Optional<String> validateDataPath(String directory, String suffix) {
-        var fits =
-                ScriptArguments.isPath(directory) && directory.indexOf('/', 1) > 0 && ScriptArguments.isSuffix(suffix);
+        var fits = ScriptArguments.isPath(directory)
+                && directory.indexOf('/', 1) > 0
+                && ScriptArguments.isNameSuffix(suffix);
         return faultUnless(fits, "The data directory or the suffix has characters that I do not allow");
     }
 
@@ -264,12 +265,12 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     private static Optional<String> validateRestore(Action.RestoreData restore) {
         var fits = ScriptArguments.isUser(restore.owner())
                 && ScriptArguments.isEtcdTool(restore.program())
-                && ScriptArguments.isPlain(restore.memberName())
-                && ScriptArguments.isPlain(restore.initialCluster())
-                && ScriptArguments.isPlain(restore.token())
+                && ScriptArguments.isEtcdValue(restore.memberName())
+                && ScriptArguments.isEtcdValue(restore.initialCluster())
+                && ScriptArguments.isEtcdValue(restore.token())
                 && (restore.fromAside().isPresent() || ScriptArguments.isSnapshotName(restore.snapshotName()))
                 && restore.bump() >= 0
-                && RestoredIds.of(restore).isPresent();
+                && RestoredIdCalculator.computeIds(restore).isPresent();
         return fits
                 ? validateDataPath(restore.dataDirectory(), restore.fromAside().orElse(restore.snapshotName()))
                 : Optional.of("The restore has a name, a list or a token that we may not use");

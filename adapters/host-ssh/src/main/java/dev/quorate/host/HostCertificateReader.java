@@ -156,12 +156,12 @@ record HostCertificateReader(
     private static KeyPair parseKeyPair(TlsFiles.KeyPairPaths pair, ScriptOutput files) {
         UnaryOperator<String> next =
                 path -> new Query("staged", path).isConfirmedIn(files) ? path + TlsFiles.STAGED : path;
-        var current = parseContent(pair.certificate(), pair.key(), files);
-        var staged = parseContent(next.apply(pair.certificate()), next.apply(pair.key()), files);
+        var current = parseCertificateFile(pair.certificate(), pair.key(), files);
+        var staged = parseCertificateFile(next.apply(pair.certificate()), next.apply(pair.key()), files);
         return new KeyPair(pair, current, staged.equals(current) ? Optional.empty() : Optional.of(staged));
     }
 
-    private static CertificateFile parseContent(String path, String keyPath, ScriptOutput files) {
+    private static CertificateFile parseCertificateFile(String path, String keyPath, ScriptOutput files) {
         return new CertificateFile(path, keyPath, Query.file(path, CHAIN_BYTES).findChain(files), Optional.empty());
     }
 

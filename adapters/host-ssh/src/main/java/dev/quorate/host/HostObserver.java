@@ -113,7 +113,7 @@ final class HostObserver {
             return toView(host, UNSAFE_FOCUS, start);
         }
         try {
-            return observeBriefly(host, connection, focus, deadline)
+            return tryObserveBriefly(host, connection, focus, deadline)
                     .orElseGet(() -> toView(host, observeFully(host, connection, focus, deadline), start));
         } catch (RuntimeException e) {
             LOG.warn("what {} answers to an observation makes no sense", host, e);
@@ -126,17 +126,17 @@ final class HostObserver {
                 && ScriptArguments.isPath(focus.dataDirectory());
     }
 
-    private HostView toView(Address host, Attempt attempt, long start) {
+    private HostView toView(Address host, ScriptAttempt attempt, long start) {
         return switch (attempt) {
             case Parsed(var answer, var parser) -> toReachedView(host, answer, parser, start);
             case Failed(var obstacle, var why, var instead) ->
-                new Unreached(host, evidence(host, start), obstacle, why, instead);
+                new Unreached(host, buildEvidence(host, start), obstacle, why, instead);
         };
     }
 
     /// Rechecks what a recent full observation of this run saw, without searching. One that a plan is based on is
     /// always full, because even a second-old reading of free disk space may be wrong.
-    private Optional<HostView> observeBriefly(
+    private Optional<HostView> tryObserveBriefly(
             Address host, SshConnection connection, Optional<HostFocus> focus, Deadline deadline) {
         return focus.filter(_ -> hasRecentFacts(host))
                 .flatMap(this::buildBriefCommand)
@@ -152,7 +152,8 @@ final class HostObserver {
                 && clock.now().isBefore(fullObservation.at().plus(MAX_FACT_AGE));
     }
 
-    private Attempt observeFully(Address host, SshConnection connection, Optional<HostFocus> focus, Deadline deadline) {
+    private ScriptAttempt observeFully(
+            Address host, SshConnection connection, Optional<HostFocus> focus, Deadline deadline) {
         var unit = focus.map(HostFocus::unit).orElse("");
         var first = unit.isEmpty()
                 ? findClusterUnit(host, connection, deadline)
@@ -165,7 +166,7 @@ final class HostObserver {
     }
 
     /// The script picks the most active unit. While this cluster's etcd is down, that may be another cluster's.
-    private Attempt findClusterUnit(Address host, SshConnection connection, Deadline deadline) {
+    private ScriptAttempt findClusterUnit(Address host, SshConnection connection, Deadline deadline) {
         var first = runScript(host, connection, "", Optional.empty(), deadline);
         if (!(first instanceof Parsed(_, var found))
                 || found.clientPorts().isEmpty()
@@ -187,18 +188,18 @@ final class HostObserver {
         return clientPorts.getOrDefault(host, USUAL_PORT);
     }
 
-    private sealed interface Attempt {}
+    private sealed interface ScriptAttempt {}
 
-    private record Parsed(ScriptOutcome.Exited answer, HostFactsParser parser) implements Attempt {}
+    private record Parsed(ScriptOutcome.Exited answer, HostFactsParser parser) implements ScriptAttempt {}
 
-    private record Failed(Obstacle obstacle, String why, String instead) implements Attempt {}
+    private record Failed(Obstacle obstacle, String why, String instead) implements ScriptAttempt {}
 
     private static boolean lacksDataDirectory(HostFactsParser parser) {
         var directory = parser.findDataDirectory();
         return directory.isPresent() && !parser.coversDirectory(directory.get());
     }
 
-    private Attempt runScript(
+    private ScriptAttempt runScript(
             Address host, SshConnection connection, String unit, Optional<HostFocus> focus, Deadline deadline) {
         var directory = focus.map(HostFocus::dataDirectory);
         var known = Optional.ofNullable(programs.get(host));
@@ -218,7 +219,7 @@ final class HostObserver {
         };
     }
 
-    private Attempt parseOutput(
+    private ScriptAttempt parseOutput(
             Address host,
             SshConnection connection,
             ScriptOutcome.Exited exited,
@@ -263,7 +264,7 @@ final class HostObserver {
     private void cacheVersions(Address host, ScriptOutput report, HostFactsParser parser) {
         var path = report.text("program");
         var stamp = report.text("stamp");
-        if (ScriptArguments.isPath(path) && ScriptArguments.isStamp(stamp)) {
+        if (ScriptArguments.isPath(path) && ScriptArguments.isFileStamp(stamp)) {
             parser.parseVersions().ifPresent(versions -> programs.put(host, new CachedVersions(path, stamp, versions)));
         }
     }
@@ -277,7 +278,7 @@ final class HostObserver {
         parser.findLogContainer().ifPresent(name -> containers.put(host, name));
         var roots = parser.report().text("roots");
         fullObservations.put(host, new FullObservation(clock.now(), roots, facts));
-        return new Reached(host, evidence(host, start), facts);
+        return new Reached(host, buildEvidence(host, start), facts);
     }
 
     /// Redacts the journal lines, which may contain anything.
@@ -287,7 +288,7 @@ final class HostObserver {
         return symptoms.lastLines().isEmpty() ? facts : facts.with(symptoms.saying(lines));
     }
 
-    private Evidence evidence(Address host, long start) {
+    private Evidence buildEvidence(Address host, long start) {
         return new Evidence(clock.now(), "ssh " + host, Duration.ofNanos(System.nanoTime() - start));
     }
 }

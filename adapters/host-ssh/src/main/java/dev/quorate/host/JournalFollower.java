@@ -62,7 +62,7 @@ final class JournalFollower implements JournalTail {
         this.lines = lines;
         // Uses a platform thread. A flood of lines keeps the reader busy for minutes, and a virtual thread yields its
         // core only when it blocks. On a machine with few cores, votes would not be acknowledged.
-        this.thread = Thread.ofPlatform().daemon().name("journal of " + unit).unstarted(this::follow);
+        this.thread = Thread.ofPlatform().daemon().name("journal of " + unit).unstarted(this::followUntilClosed);
     }
 
     /// `container` names a podman container whose log may be a file, or is empty.
@@ -89,7 +89,7 @@ final class JournalFollower implements JournalTail {
         if (connection.run(command, Deadline.after(OPENING)) instanceof ScriptOutcome.Exited rest
                 && rest.status() == 0
                 && rest.out().length() < MOST_AT_ONCE) {
-            lines.endWith(rest.out().lines().toList());
+            lines.acceptLastEntries(rest.out().lines().toList());
             return true;
         }
         return false;
@@ -121,7 +121,7 @@ final class JournalFollower implements JournalTail {
         }
     }
 
-    private void follow() {
+    private void followUntilClosed() {
         try {
             while (!closed) {
                 connectAndRead();
@@ -157,7 +157,7 @@ final class JournalFollower implements JournalTail {
 
     private void readSession(Session session) throws IOException {
         var age = Long.toString(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began));
-        lines.restart();
+        lines.beginConnection();
         var from = lines.startMicros() > 0 ? Long.toString(lines.startMicros()) : "";
         var command = ScriptCommand.of(HostScript.FOLLOW, unit, lines.cursor(), age, from, container);
         var running = session.exec(command.toFollowLine(connection.user(), MAX_READ_TIME));
@@ -168,11 +168,11 @@ final class JournalFollower implements JournalTail {
         }
         // Unless stderr is drained, it blocks stdout.
         var _ = new StreamDrainer(running.getErrorStream(), 1024);
-        drain(running.getInputStream());
+        forwardLines(running.getInputStream());
         running.close();
     }
 
-    private void drain(InputStream out) throws IOException {
+    private void forwardLines(InputStream out) throws IOException {
         var reader = new ScriptLineReader(out);
         for (var line = reader.readLine(); line != null; line = reader.readLine()) {
             if (!closed) {

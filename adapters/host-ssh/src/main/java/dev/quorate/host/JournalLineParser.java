@@ -45,7 +45,7 @@ final class JournalLineParser {
     }
 
     /// Starts reading over a new connection, which begins with the last entry of the previous one.
-    synchronized void restart() {
+    synchronized void beginConnection() {
         known = cursor;
     }
 
@@ -56,7 +56,7 @@ final class JournalLineParser {
     }
 
     /// Takes those entries of a second reading that have not arrived yet, and no line after them.
-    synchronized void endWith(List<String> entries) {
+    synchronized void acceptLastEntries(List<String> entries) {
         var last = cursor;
         known = "";
         entries.stream()

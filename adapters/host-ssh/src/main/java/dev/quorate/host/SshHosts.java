@@ -106,34 +106,34 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
         return new HostActionRunner(redaction, observer.walDirectory(action.host()))
                 .run(action, Optional.empty(), connectionFor(action), Deadline.after(deadline))
                 .outcome();
     }
 
     @Override
-    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
-        return walReader(host, dataDirectory, deadline).read(WalReader.WalUse.STOPPED, host);
+    public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
+        return walReader(host, dataDirectory, deadline).read(WalReader.WriterState.STOPPED, host);
     }
 
     @Override
-    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
-        return walReader(host, dataDirectory, deadline).read(WalReader.WalUse.ANY, host);
+    public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
+        return walReader(host, dataDirectory, deadline).read(WalReader.WriterState.ANY, host);
     }
 
     @Override
-    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+    public Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
         return walReader(host, dataDirectory, deadline).findEntry(entry);
     }
 
     @Override
-    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+    public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         return WalReader.readDatabase(connectionFor(host), directory + "/snap/db", Deadline.after(deadline));
     }
 
     @Override
-    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+    public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
         var result = new HostActionRunner(redaction, focus.walDirectory())
                 .run(action, observer.buildBriefCommand(focus), connectionFor(action), Deadline.after(deadline));
         return result.outcome() instanceof CallOutcome.Done

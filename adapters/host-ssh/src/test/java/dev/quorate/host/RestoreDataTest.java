@@ -160,8 +160,8 @@ final class RestoreDataTest {
         var words = words(made());
         words.set(
                 words.size() - 1,
-                WalHeader.encodeMetadata(
-                        RestoredIds.of(named("node1", "http://10.0.1.1:2380")).orElseThrow()));
+                WalHeader.encodeMetadata(RestoredIdCalculator.computeIds(named("node1", "http://10.0.1.1:2380"))
+                        .orElseThrow()));
         assertNo(
                 ScriptResult.of(HostScript.RESTORE_DATA, words.toArray(String[]::new)),
                 "made another member than was planned");

@@ -94,7 +94,7 @@ final class SlowSudoTest {
     }
 
     private CallOutcome setAside(Duration deadline) {
-        return hosts.act(new Action.SetAside(ScriptedHost.ADDRESS, data.toString(), "x1"), deadline);
+        return hosts.execute(new Action.SetAside(ScriptedHost.ADDRESS, data.toString(), "x1"), deadline);
     }
 
     private Path answer() {

@@ -208,7 +208,7 @@ final class SshHostsTest {
     }
 
     private HostPort.ActionResult fenceAndLook() {
-        return hosts.actAndObserve(
+        return hosts.executeAndObserve(
                 new Action.Fence(HOST, UNIT), new HostFocus(HOST, UNIT, "/var/lib/etcd2"), Await.DEADLINE);
     }
 
@@ -314,7 +314,8 @@ final class SshHostsTest {
                     .isInstanceOfSatisfying(
                             Unreached.class,
                             unreached -> assertThat(unreached.obstacle()).isEqualTo(Obstacle.TIMEOUT));
-            assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> frozen.act(new Action.Fence(HOST, UNIT), SHORT)))
+            assertThat(assertTimeoutPreemptively(
+                            Await.DEADLINE, () -> frozen.execute(new Action.Fence(HOST, UNIT), SHORT)))
                     .as("nothing was sent, so nothing can have happened")
                     .isInstanceOf(CallOutcome.Refused.class);
         }
@@ -325,7 +326,7 @@ final class SshHostsTest {
         host.behave(shell -> shell.say("begun\n"));
         host.connect(hosts);
         var start = System.nanoTime();
-        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> hosts.act(new Action.Fence(HOST, UNIT), SHORT)))
+        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> hosts.execute(new Action.Fence(HOST, UNIT), SHORT)))
                 .isInstanceOfSatisfying(
                         CallOutcome.Unknown.class,
                         unknown -> assertThat(unknown.why()).isEqualTo("127.0.0.1: no answer came in time"));
@@ -346,7 +347,7 @@ final class SshHostsTest {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 var frozen = new SshHosts(at(silent.getLocalPort()), new TestClock())) {
             var outcome = assertTimeoutPreemptively(
-                    Await.DEADLINE, () -> frozen.act(new Action.Fence(HOST, UNIT), Await.DEADLINE.multipliedBy(2)));
+                    Await.DEADLINE, () -> frozen.execute(new Action.Fence(HOST, UNIT), Await.DEADLINE.multipliedBy(2)));
             assertThat(outcome).isInstanceOf(CallOutcome.Refused.class);
         }
     }
@@ -364,7 +365,8 @@ final class SshHostsTest {
                 shell.exit(0);
             }
         });
-        var copy = new FutureTask<>(() -> hosts.act(new Action.CopyData(HOST, "/var/lib/etcd2", "x1"), Await.DEADLINE));
+        var copy = new FutureTask<>(
+                () -> hosts.execute(new Action.CopyData(HOST, "/var/lib/etcd2", "x1"), Await.DEADLINE));
         Thread.ofVirtual().start(copy);
         Await.latch("the copy runs", copying);
         assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
@@ -385,7 +387,7 @@ final class SshHostsTest {
             shell.say("begun\ndone\n");
             shell.exit(0);
         });
-        var fence = new FutureTask<>(() -> hosts.act(new Action.Fence(HOST, UNIT), Await.DEADLINE));
+        var fence = new FutureTask<>(() -> hosts.execute(new Action.Fence(HOST, UNIT), Await.DEADLINE));
         Thread.ofVirtual().start(fence);
         Await.latch("the login has begun", dialed);
         assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
@@ -418,7 +420,7 @@ final class SshHostsTest {
                 shell.exit(0);
             }
         });
-        var fence = new FutureTask<>(() -> hosts.act(new Action.Fence(HOST, UNIT), Await.DEADLINE));
+        var fence = new FutureTask<>(() -> hosts.execute(new Action.Fence(HOST, UNIT), Await.DEADLINE));
         Thread.ofVirtual().start(fence);
         Await.latch("the action has begun", begun);
         assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
@@ -553,7 +555,7 @@ final class SshHostsTest {
             shell.exit(0);
         });
         var content = "[Service]\nEnvironment=\"A='$(reboot)'\"\n";
-        assertThat(hosts.act(new Action.WriteDropIn(HOST, UNIT, DROP_IN, content), Await.DEADLINE))
+        assertThat(hosts.execute(new Action.WriteDropIn(HOST, UNIT, DROP_IN, content), Await.DEADLINE))
                 .isInstanceOf(CallOutcome.Done.class);
         assertThat(received).hasValue(content);
         assertThat(host.lines().getFirst())
@@ -601,7 +603,9 @@ final class SshHostsTest {
             restore("etcdctl", "etcd", "a", "a=http://10.0.1.1:2380", ""),
             restore("etcdctl", "etcd", "a", "b=http://10.0.1.1:2380", "t"),
         }) {
-            assertThat(hosts.act(action, Await.DEADLINE)).as(action.toString()).isInstanceOf(CallOutcome.Refused.class);
+            assertThat(hosts.execute(action, Await.DEADLINE))
+                    .as(action.toString())
+                    .isInstanceOf(CallOutcome.Refused.class);
         }
         assertThat(host.lines()).isEmpty();
     }
@@ -640,10 +644,12 @@ final class SshHostsTest {
             restore("etcdctl", "etcd", "a", "a=http://10.0.1.1:2380", "t"),
             new Action.WriteSettings(HOST, SETTINGS, "etcd", content),
         }) {
-            assertThat(hosts.act(action, Await.DEADLINE)).as(action.toString()).isInstanceOf(CallOutcome.Done.class);
+            assertThat(hosts.execute(action, Await.DEADLINE))
+                    .as(action.toString())
+                    .isInstanceOf(CallOutcome.Done.class);
         }
         assertThat(received).hasValue(content);
-        assertThat(hosts.act(send(file.toString(), "0a".repeat(32), "/var/lib/etcd2", "a.db"), Await.DEADLINE))
+        assertThat(hosts.execute(send(file.toString(), "0a".repeat(32), "/var/lib/etcd2", "a.db"), Await.DEADLINE))
                 .isInstanceOf(CallOutcome.Done.class);
         assertThat(received).hasValue("snapshot");
         assertThat(host.lines().stream().map(line -> line.substring(line.lastIndexOf("\n' ") + 3)))
@@ -666,7 +672,7 @@ final class SshHostsTest {
             shell.say(Fixtures.text("reload-key.out"));
             shell.exit(0);
         });
-        assertThat(hosts.act(new Action.Reload(HOST, UNIT), Await.DEADLINE))
+        assertThat(hosts.execute(new Action.Reload(HOST, UNIT), Await.DEADLINE))
                 .isInstanceOfSatisfying(
                         CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("Unknown key 'Enviroment'"));
@@ -708,7 +714,7 @@ final class SshHostsTest {
     }
 
     private CallOutcome fence() {
-        return hosts.act(new Action.Fence(HOST, UNIT), Await.DEADLINE);
+        return hosts.execute(new Action.Fence(HOST, UNIT), Await.DEADLINE);
     }
 
     private SshSettings at(int port) {

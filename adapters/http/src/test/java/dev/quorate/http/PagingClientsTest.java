@@ -47,7 +47,7 @@ final class PagingClientsTest {
     private volatile HttpHandler answer = call -> ends(call, 200);
 
     @AutoClose
-    private final WebClient client = new WebClient(Network.ofJava(), Duration.ofSeconds(30));
+    private final WebClient client = new WebClient(Network.withJavaDefaults(), Duration.ofSeconds(30));
 
     PagingClientsTest() throws IOException {
         server.createContext("/", call -> {
@@ -118,7 +118,7 @@ final class PagingClientsTest {
             call.sendResponseHeaders(200, 0);
             call.getResponseBody().flush();
         };
-        try (var hasty = new WebClient(Network.ofJava(), Duration.ofSeconds(1))) {
+        try (var hasty = new WebClient(Network.withJavaDefaults(), Duration.ofSeconds(1))) {
             var alertmanager = new AlertmanagerClient(hasty, URI.create(base), Optional.empty(), Map.of());
             assertThatThrownBy(() -> alertmanager.send(List.of())).hasMessage(base + " gives no answer within 1 s");
         }

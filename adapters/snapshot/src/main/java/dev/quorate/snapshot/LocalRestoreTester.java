@@ -73,11 +73,11 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
         try (var file = new FileByteSource(Path.of(snapshot.path()))) {
             var version = SnapshotInspector.readVersion(file);
             if (version.isEmpty()) {
-                return new NoProgram("it does not say which etcd made it");
+                return new NoEtcdBinary("it does not say which etcd made it");
             }
             var toolset = programs.findToolset(version.get());
             if (toolset.isEmpty()) {
-                return new NoProgram(EtcdPrograms.describeMissing(version.get()));
+                return new NoEtcdBinary(EtcdPrograms.describeMissing(version.get()));
             }
             cancellation.throwIfCanceled();
             return restore(snapshot, hashAt, toolset.get(), addLimits(snapshot, cancellation));
@@ -122,7 +122,7 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
             if (keys.isEmpty() && snapshot.alarms().stream().noneMatch(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)) {
                 throw new IOException("the restored etcd started, but did not answer a read");
             }
-            return new Served(toolset.version(), revision.getAsLong(), keys, hash);
+            return new Restored(toolset.version(), revision.getAsLong(), keys, hash);
         }
     }
 

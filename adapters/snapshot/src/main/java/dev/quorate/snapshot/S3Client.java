@@ -43,7 +43,7 @@ final class S3Client implements AutoCloseable {
 
     AwsResponse send(HttpMethod method, String key, Map<String, String> query, byte[] body) throws IOException {
         // A bucket with Object Lock takes no data without this header.
-        var headers = method == HttpMethod.PUT ? Map.of("Content-MD5", md5(body)) : Map.<String, String>of();
+        var headers = method == HttpMethod.PUT ? Map.of("Content-MD5", md5AsBase64(body)) : Map.<String, String>of();
         var answer = sendRenewingKey(() -> signRequest(method, key, query, headers, body), new byte[0]);
         if (!answer.isOk() && !(method == HttpMethod.DELETE && answer.isNotFound())) {
             throw toException(answer);
@@ -109,7 +109,7 @@ final class S3Client implements AutoCloseable {
         return signed.getFirst();
     }
 
-    private static String md5(byte[] body) {
+    private static String md5AsBase64(byte[] body) {
         try {
             return Base64.getEncoder()
                     .encodeToString(MessageDigest.getInstance("MD5").digest(body));

@@ -92,16 +92,16 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
     Optional<DataHash.Hashed> readHash(long revision, long newest) throws IOException, InterruptedException {
         // If the last compaction was at the newest revision, some releases hash that only if it is not named.
         var unnamed = revision == newest
-                ? hashKv(0).filter(hash -> hash.at("/header/revision").asLong() == revision)
+                ? runHashKv(0).filter(hash -> hash.at("/header/revision").asLong() == revision)
                 : Optional.<JsonNode>empty();
-        var answer = unnamed.isPresent() ? unnamed : hashKv(revision);
+        var answer = unnamed.isPresent() ? unnamed : runHashKv(revision);
         return answer.map(hash -> {
             var compacted = hash.path("compact_revision").asLong();
             return new DataHash.Hashed(revision, compacted, hash.path("hash").asLong());
         });
     }
 
-    private Optional<JsonNode> hashKv(long revision) throws IOException, InterruptedException {
+    private Optional<JsonNode> runHashKv(long revision) throws IOException, InterruptedException {
         return runEtcdctl("1h", "endpoint", "hashkv", "--rev=" + revision).map(answer -> answer.at("/0/HashKV"));
     }
 

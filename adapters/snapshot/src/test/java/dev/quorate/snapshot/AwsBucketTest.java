@@ -78,7 +78,8 @@ final class AwsBucketTest {
 
     private FileStorage shelf(String kind) {
         return new S3FileStorage(
-                new S3Bucket(aws.url(), "backups", "", "eu-west-1", credentials(kind), Network::ofJava, aws.clock),
+                new S3Bucket(
+                        aws.url(), "backups", "", "eu-west-1", credentials(kind), Network::withJavaDefaults, aws.clock),
                 "prod");
     }
 

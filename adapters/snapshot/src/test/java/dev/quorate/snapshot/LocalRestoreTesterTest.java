@@ -110,11 +110,11 @@ final class LocalRestoreTesterTest {
             throws Exception {
         assertThat(drill().findDamage(saved, Cancellation.NEVER)).isEmpty();
 
-        var served = (RestoreTester.Served) drill().restore(saved, 4, Cancellation.NEVER);
+        var restored = (RestoreTester.Restored) drill().restore(saved, 4, Cancellation.NEVER);
 
-        assertThat(served.hash()).contains(sourceHash);
-        assertThat(served.revision()).isEqualTo(4);
-        assertThat(served.keys()).hasValue(3);
+        assertThat(restored.hash()).contains(sourceHash);
+        assertThat(restored.revision()).isEqualTo(4);
+        assertThat(restored.keys()).hasValue(3);
         assertThat(home.resolve("drills")).isEmptyDirectory();
         assertThat(workingIn(home)).isEmpty();
         assertThat(drill().findDamage(saved, Cancellation.NEVER))
@@ -127,9 +127,9 @@ final class LocalRestoreTesterTest {
         var alarmed = Fixtures.snapshot(shared.resolve("corrupt.db"), 4)
                 .with(List.of(new Alarm(new MemberId(1), Alarm.Kind.CORRUPT)));
 
-        var served = (RestoreTester.Served) drill().restore(alarmed, 4, Cancellation.NEVER);
+        var restored = (RestoreTester.Restored) drill().restore(alarmed, 4, Cancellation.NEVER);
 
-        assertThat(served.hash()).contains(sourceHash);
+        assertThat(restored.hash()).contains(sourceHash);
     }
 
     @Test
@@ -202,9 +202,9 @@ final class LocalRestoreTesterTest {
         var wrong = altered(shared.resolve("plain.db"), "yyyy", "yyyY");
         assertThat(drill().findDamage(wrong, Cancellation.NEVER)).isEmpty();
 
-        var served = (RestoreTester.Served) drill().restore(wrong, 4, Cancellation.NEVER);
+        var restored = (RestoreTester.Restored) drill().restore(wrong, 4, Cancellation.NEVER);
 
-        assertThat(served.hash().orElseThrow().hash()).isNotEqualTo(sourceHash.hash());
+        assertThat(restored.hash().orElseThrow().hash()).isNotEqualTo(sourceHash.hash());
     }
 
     @Test
@@ -241,7 +241,7 @@ final class LocalRestoreTesterTest {
         var programs = standIn("echo 'etcd Version: 3.99.0'");
 
         assertThat(drill(home, programs).restore(saved, 4, Cancellation.NEVER))
-                .isInstanceOf(RestoreTester.NoProgram.class);
+                .isInstanceOf(RestoreTester.NoEtcdBinary.class);
     }
 
     @Test
@@ -272,7 +272,7 @@ final class LocalRestoreTesterTest {
         var stat = Files.writeString(group.resolve("memory.stat"), heap + " 200000000\n" + cache + " 605000000\n");
         var drill = new LocalRestoreTester(
                 home.resolve("drills"), new EtcdPrograms(OneEtcd.programs()), new SettableClock(Fixtures.NOON), home);
-        assertThat(drill.restore(saved, 4, Cancellation.NEVER)).isInstanceOf(RestoreTester.Served.class);
+        assertThat(drill.restore(saved, 4, Cancellation.NEVER)).isInstanceOf(RestoreTester.Restored.class);
 
         assertThatThrownBy(() -> drill.restore(saved, 4, () -> {
                     if (isListening(home)) {

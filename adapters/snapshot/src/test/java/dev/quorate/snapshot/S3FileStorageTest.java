@@ -64,7 +64,7 @@ final class S3FileStorageTest extends PlaceContract {
                 "us-east-1",
                 new S3Credentials(
                         () -> new CredentialSource.Stored("the test", () -> new S3AccessKey("test", secret, ""))),
-                Network::ofJava,
+                Network::withJavaDefaults,
                 new SettableClock(Fixtures.NOON));
     }
 

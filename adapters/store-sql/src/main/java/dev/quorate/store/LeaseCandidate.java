@@ -91,14 +91,14 @@ public final class LeaseCandidate implements AutoCloseable {
     /// run out and nobody has taken over.
     public Optional<String> leader() {
         return seen.filter(beat -> !beat.row().isFree())
-                .filter(beat -> age(beat).compareTo(beat.row().trusted()) <= 0)
+                .filter(beat -> heartbeatAge(beat).compareTo(beat.row().trusted()) <= 0)
                 .map(beat -> beat.row().owner());
     }
 
     private boolean isExpired(LeaseTable.Row row) {
         var beat = trackHeartbeat(row);
         var trusted = row.trusted().compareTo(timing.lease()) > 0 ? row.trusted() : timing.lease();
-        return row.isFree() || age(beat).compareTo(trusted.plus(timing.longestCall())) > 0;
+        return row.isFree() || heartbeatAge(beat).compareTo(trusted.plus(timing.longestCall())) > 0;
     }
 
     /// Counts from the end of the query, so that this bot never overestimates the heartbeat's age.
@@ -109,7 +109,7 @@ public final class LeaseCandidate implements AutoCloseable {
         return beat;
     }
 
-    private Duration age(Heartbeat beat) {
+    private Duration heartbeatAge(Heartbeat beat) {
         return monotonic.lowerBound().minus(beat.since());
     }
 

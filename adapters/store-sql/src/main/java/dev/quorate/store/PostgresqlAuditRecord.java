@@ -78,7 +78,7 @@ public final class PostgresqlAuditRecord extends SqlAuditRecord {
     }
 
     @Override
-    <T> T queryQuietly(Supplier<T> query) {
+    <T> T queryKeepingLease(Supplier<T> query) {
         refuseIfClosed();
         return PostgresqlErrors.runTranslating(address, query);
     }

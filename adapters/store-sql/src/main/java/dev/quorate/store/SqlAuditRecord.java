@@ -65,7 +65,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
     abstract <T> T query(Supplier<T> query);
 
     /// Runs a query whose failure has no further consequences.
-    <T> T queryQuietly(Supplier<T> query) {
+    <T> T queryKeepingLease(Supplier<T> query) {
         return query(query);
     }
 
@@ -76,7 +76,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
     abstract <T> T write(Supplier<T> change);
 
     /// Adds to the inbox or the outbox, which a standby bot may do too.
-    <T> T enqueue(Supplier<T> change) {
+    <T> T writeToQueue(Supplier<T> change) {
         return write(change);
     }
 
@@ -190,7 +190,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
         return new Outbox() {
             @Override
             public void put(Instant at, List<Outgoing> outgoing) {
-                enqueue(returningTrue(() -> outboxTables.put(at, outgoing)));
+                writeToQueue(returningTrue(() -> outboxTables.put(at, outgoing)));
             }
 
             @Override
@@ -228,7 +228,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
         return new Inbox() {
             @Override
             public boolean add(IncomingMessage incoming, Instant at) {
-                return enqueue(() -> deliveries.insertIfNew(incoming, at));
+                return writeToQueue(() -> deliveries.insertIfNew(incoming, at));
             }
 
             @Override
@@ -245,7 +245,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
 
             @Override
             public List<IncomingMessage> unclaimed() {
-                return queryQuietly(deliveries::listPending);
+                return queryKeepingLease(deliveries::listPending);
             }
 
             @Override
@@ -281,7 +281,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
         if (!signatures.hasKey()) {
             return Optional.empty();
         }
-        var scan = queryQuietly(() -> seals.findForgedAfter(checkedUpTo));
+        var scan = queryKeepingLease(() -> seals.findForgedAfter(checkedUpTo));
         checkedUpTo = scan.to();
         return scan.forged();
     }

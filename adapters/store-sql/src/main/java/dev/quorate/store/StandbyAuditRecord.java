@@ -38,7 +38,7 @@ final class StandbyAuditRecord extends SqlAuditRecord {
 
     /// Serializes the writes of all bots, because numbers are assigned within the transaction.
     @Override
-    <T> T enqueue(Supplier<T> change) {
+    <T> T writeToQueue(Supplier<T> change) {
         return query(() -> database.inTransaction(transaction -> {
             LeaseTable.lock(transaction);
             return change.get();

@@ -31,7 +31,7 @@ public record StoreBackup(Path file) {
     }
 
     /// Whether the file begins as a backup does.
-    public boolean exists() {
+    public boolean hasSqliteHeader() {
         try (var in = Files.newInputStream(file)) {
             return Arrays.equals(in.readNBytes(HEADER.length), HEADER);
         } catch (IOException _) {

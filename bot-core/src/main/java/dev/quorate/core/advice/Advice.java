@@ -47,7 +47,7 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
     private Optional<String> describeWhere(Finding finding) {
         var others = findings.stream()
                 .filter(other -> other.matters()
-                        && !Findings.isFromSnapshots(other)
+                        && !Findings.isAboutSnapshots(other)
                         && !other.subject().equals(finding.subject()));
         return finding.subject() instanceof Subject.Host(var host)
                         && others.anyMatch(other -> !other.cures().equals(finding.cures()))

@@ -39,7 +39,7 @@ public final class ApprovalEligibility {
         UNREAD
     }
 
-    private static Optional<Disqualification> findFlaw(
+    private static Optional<Disqualification> findDisqualification(
             Request request, String name, String account, AccountStatus now) {
         if (now.person().filter(person -> person.name().equals(name)).isEmpty()) {
             return Optional.of(Disqualification.NOT_KNOWN);
@@ -69,7 +69,7 @@ public final class ApprovalEligibility {
     static Optional<Refusal> checkVote(
             Request request, List<Vote> counted, Vote offered, ConsentFacts facts, Instant now) {
         var voter = facts.voter(offered.account());
-        var flaw = findFlaw(request, offered.person(), offered.account(), voter);
+        var flaw = findDisqualification(request, offered.person(), offered.account(), voter);
         if (!offered.digest().equals(request.plan().digest()) || flaw.equals(Optional.of(Disqualification.NOT_KNOWN))) {
             return VoteRefusals.anotherPlanOrPerson(request);
         }
@@ -79,7 +79,7 @@ public final class ApprovalEligibility {
         return switch (offered) {
             case Vote.No no -> checkDenial(request, no, voter, flaw);
             case Vote.Yes yes ->
-                flaw.flatMap(why -> refuseForFlaw(request, yes, voter, why))
+                flaw.flatMap(why -> refuseDisqualified(request, yes, voter, why))
                         .or(() -> SudoLogins.findSharedLogin(
                                         request, voterAccounts(counted), yes.person(), yes.account())
                                 .map(why -> VoteRefusals.sharedLogin(request, NOT_COUNTED, why)))
@@ -94,7 +94,7 @@ public final class ApprovalEligibility {
                 .flatMap(why -> VoteRefusals.askerDoesNotCount(request, why, isUnknown));
     }
 
-    private static Optional<Refusal> refuseForFlaw(
+    private static Optional<Refusal> refuseDisqualified(
             Request request, Vote.Yes yes, AccountStatus now, Disqualification disqualification) {
         return switch (disqualification) {
             case NOT_KNOWN -> VoteRefusals.anotherPlanOrPerson(request);
@@ -171,7 +171,7 @@ public final class ApprovalEligibility {
 
     /// Returns one sentence on why an approval that once counted has lapsed.
     public static Optional<String> explainLapse(Request request, String person, String account, AccountStatus now) {
-        return findFlaw(request, person, account, now).map(disqualification -> switch (disqualification) {
+        return findDisqualification(request, person, account, now).map(disqualification -> switch (disqualification) {
             case NOT_KNOWN ->
                 account + ", from which " + person + " approved, is not known as " + person + " any more.";
             case ASKER -> account + ", from which " + person + " approved, belongs to the person who asked.";

@@ -33,7 +33,7 @@ public record PlanSupporters(SortedMap<String, String> people, boolean onward) {
         return new PlanSupporters(less, onward);
     }
 
-    public PlanSupporters withOnward(boolean now) {
+    public PlanSupporters withMayContinue(boolean now) {
         return new PlanSupporters(people, now);
     }
 }

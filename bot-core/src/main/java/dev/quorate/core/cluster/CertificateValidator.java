@@ -28,7 +28,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     public Optional<Fault> checkStaged() {
         return findFirstFault(pair -> pair.staged()
                         .map(staged -> checkContent(pair, staged).or(() -> compareWithCurrent(pair, staged)))
-                        .orElseGet(() -> checkUnrenewed(pair)))
+                        .orElseGet(() -> checkUnrenewedPair(pair)))
                 .or(this::checkPeerRefusals);
     }
 
@@ -49,7 +49,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     public Optional<Fault> checkSigner(Credentials.Pem signer) {
         var path = signer.path();
         if (signer.content().isEmpty()) {
-            return faultAt(path, "holds no certificate");
+            return reportFault(path, "holds no certificate");
         }
         var ca = signer.content().get().each().getFirst();
         return checkDates(path, ca)
@@ -58,7 +58,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                     return current.chain()
                                     .filter(chain -> !chain.isSignedBy(ca))
                                     .isPresent()
-                            ? faultAt(Fault.Kind.AUTHORITY, path, "has not signed " + current.path())
+                            ? reportFault(Fault.Kind.AUTHORITY, path, "has not signed " + current.path())
                             : checkTrust(pair.use(), path, ca);
                 }));
     }
@@ -72,14 +72,14 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     private Optional<Fault> checkContent(KeyPair pair, CertificateFile file) {
         var path = file.path();
         if (file.chain().isEmpty()) {
-            return faultAt(path, "holds no certificate");
+            return reportFault(path, "holds no certificate");
         }
         var chain = file.chain().get();
         return file.keyFault()
                 .map(why -> new Fault(Fault.Kind.OTHER, "on " + host + ", " + why))
                 .or(() -> checkTrust(pair.use(), path, chain))
                 .or(() -> checkDates(path, chain))
-                .or(() -> chain.findFlaw().flatMap(flaw -> faultAt(path, flaw)))
+                .or(() -> chain.findFlaw().flatMap(flaw -> reportFault(path, flaw)))
                 .or(() -> checkUsages(path, chain, isShownAsServer(pair.use()), isShownAsClient(pair.use())));
     }
 
@@ -96,16 +96,17 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                 .or(() -> checkCommonName(path, old, next))
                 .or(() -> next.until().isAfter(old.until())
                         ? Optional.empty()
-                        : faultAt(path, "ends on " + Utc.day(next.until()) + ", no later than the old certificate"));
+                        : reportFault(
+                                path, "ends on " + Utc.day(next.until()) + ", no later than the old certificate"));
     }
 
-    private Optional<Fault> checkUnrenewed(KeyPair pair) {
+    private Optional<Fault> checkUnrenewedPair(KeyPair pair) {
         var file = pair.current();
         return file.chain()
                 .map(CertificateChain::until)
                 .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.DUE)))
-                .flatMap(
-                        end -> faultAt(file.path(), "has no new certificate beside it, and its end is " + Utc.day(end)))
+                .flatMap(end ->
+                        reportFault(file.path(), "has no new certificate beside it, and its end is " + Utc.day(end)))
                 .or(() -> checkContent(pair, file));
     }
 
@@ -125,9 +126,9 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
 
     private Optional<Fault> checkUsages(String path, CertificateChain chain, boolean asServer, boolean asClient) {
         if (asServer && !chain.servesServer()) {
-            return faultAt(path, "lacks the usage serverAuth");
+            return reportFault(path, "lacks the usage serverAuth");
         }
-        return asClient && !chain.servesClient() ? faultAt(path, "lacks the usage clientAuth") : Optional.empty();
+        return asClient && !chain.servesClient() ? reportFault(path, "lacks the usage clientAuth") : Optional.empty();
     }
 
     /// A peer certificate without names is taken from any address, and DNS discovery checks the domain instead.
@@ -149,7 +150,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         return needed.stream()
                 .filter(name -> !chain.isFor(name))
                 .findFirst()
-                .flatMap(name -> faultAt(file.path(), "lacks the name " + CertificateChain.sanitizeName(name)));
+                .flatMap(name -> reportFault(file.path(), "lacks the name " + CertificateChain.sanitizeName(name)));
     }
 
     /// etcd takes the common name for the user, and `--peer-cert-allowed-cn` goes by it.
@@ -159,7 +160,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         }
         var oldName = CertificateChain.sanitizeName(old.commonName().orElse("-"));
         var newName = CertificateChain.sanitizeName(next.commonName().orElse("-"));
-        return faultAt(path, "has the common name " + newName + " in place of " + oldName);
+        return reportFault(path, "has the common name " + newName + " in place of " + oldName);
     }
 
     /// It has to be valid by the clock of everybody who checks it.
@@ -169,10 +170,10 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         for (var link : chain.each()) {
             var what = link.leaf().equals(chain.leaf()) ? "" : "has an intermediate authority that ";
             if (link.until().isBefore(clocks.getLast())) {
-                return faultAt(path, what + "expired on " + Utc.day(link.until()));
+                return reportFault(path, what + "expired on " + Utc.day(link.until()));
             }
             if (link.from().isAfter(clocks.getFirst())) {
-                return faultAt(Fault.Kind.PASSING, path, what + "is not valid before " + Utc.day(link.from()));
+                return reportFault(Fault.Kind.PASSING, path, what + "is not valid before " + Utc.day(link.from()));
             }
         }
         return Optional.empty();
@@ -183,14 +184,14 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
             var bundle = trusted.getValue().content();
             var file = trusted.getValue().path() + " on " + trusted.getKey();
             if (bundle.isEmpty()) {
-                return faultAt(path, "cannot be checked, because I cannot read " + file);
+                return reportFault(path, "cannot be checked, because I cannot read " + file);
             }
             if (!chain.isSignedBy(bundle.get())) {
-                return faultAt(Fault.Kind.AUTHORITY, path, "is from an authority that " + file + " does not trust");
+                return reportFault(Fault.Kind.AUTHORITY, path, "is from an authority that " + file + " does not trust");
             }
             var end = bundle.get().reliedOnBy(List.of(chain)).until();
             if (end.isBefore(seen.at())) {
-                return faultAt(Fault.Kind.AUTHORITY, path, "needs " + file + ", which expired on " + Utc.day(end));
+                return reportFault(Fault.Kind.AUTHORITY, path, "needs " + file + ", which expired on " + Utc.day(end));
             }
         }
         return Optional.empty();
@@ -221,7 +222,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                 .toList();
         return signers.isEmpty() || signers.stream().anyMatch(next::isSignedBy)
                 ? Optional.empty()
-                : faultAt(Fault.Kind.AUTHORITY, path, "is from another authority than the old certificate");
+                : reportFault(Fault.Kind.AUTHORITY, path, "is from another authority than the old certificate");
     }
 
     private Optional<Fault> checkPeerRefusals() {
@@ -232,11 +233,11 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         });
     }
 
-    private Optional<Fault> faultAt(String path, String predicate) {
-        return faultAt(Fault.Kind.OTHER, path, predicate);
+    private Optional<Fault> reportFault(String path, String predicate) {
+        return reportFault(Fault.Kind.OTHER, path, predicate);
     }
 
-    private Optional<Fault> faultAt(Fault.Kind kind, String path, String predicate) {
+    private Optional<Fault> reportFault(Fault.Kind kind, String path, String predicate) {
         return Optional.of(new Fault(kind, path + " on " + host + " " + predicate));
     }
 

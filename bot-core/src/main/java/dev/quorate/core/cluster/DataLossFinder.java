@@ -28,7 +28,7 @@ final class DataLossFinder {
         for (var at = 0; at < oldestFirst.size(); at++) {
             var one = oldestFirst.get(at);
             if (at > 0) {
-                recordBreak(oldestFirst.get(at - 1), one);
+                recordDiscontinuity(oldestFirst.get(at - 1), one);
             }
             one.keyCount().ifPresent(count -> recordKeyCount(one, count));
             if (one.provenance().held().isPresent()) {
@@ -56,8 +56,8 @@ final class DataLossFinder {
                 .collect(Collectors.toSet());
     }
 
-    private void recordBreak(Snapshot before, Snapshot after) {
-        findBreak(before, after).ifPresent(why -> {
+    private void recordDiscontinuity(Snapshot before, Snapshot after) {
+        findDiscontinuity(before, after).ifPresent(why -> {
             if (before.provenance().purpose() != Provenance.Purpose.BEFORE_RESTORE) {
                 holdSnapshot(before, why, Optional.empty());
             }
@@ -66,7 +66,7 @@ final class DataLossFinder {
         });
     }
 
-    private static Optional<String> findBreak(Snapshot before, Snapshot after) {
+    private static Optional<String> findDiscontinuity(Snapshot before, Snapshot after) {
         if (after.revision() < before.revision()) {
             return Optional.of("the revision fell from " + before.revision() + " to " + after.revision());
         }

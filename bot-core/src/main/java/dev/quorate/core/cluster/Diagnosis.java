@@ -6,12 +6,12 @@ import java.util.Optional;
 
 /// Why etcd does not work on a host, and what to do about it.
 ///
-/// @deprecated Use [BlockingFindings#findOnHost], whose finding also has a code and evidence.
+/// @deprecated Use [BlockingFindings#findHostBlocker], whose finding also has a code and evidence.
 @Deprecated
 public record Diagnosis(String why, String cure) {
 
     public static Optional<Diagnosis> of(ClusterState seen, HostView.Reached host) {
-        return BlockingFindings.findOnHost(host.address(), seen)
+        return BlockingFindings.findHostBlocker(host.address(), seen)
                 .map(found -> new Diagnosis(found.summary(), FindingText.advice(found)));
     }
 

@@ -39,7 +39,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 .or(() -> checkNewerVoters(own, voting))
                 .or(() -> checkSecondHistory(own, all.getFirst()))
                 .or(() -> checkLastSeenRevision(voting))
-                .or(() -> checkHiddenVoters(own, all, voting));
+                .or(() -> checkUnobservedVoters(own, all, voting));
     }
 
     /// Returns why the member must not drop all others: one of them runs, or has more.
@@ -101,7 +101,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         var isEmpty = data.database().isPresent()
                 ? data.database().get().revision() <= 1
                 : answer.filter(view -> view.status().revision() == 1).isPresent();
-        return isEmpty && isWrittenElsewhere();
+        return isEmpty && isClusterNonEmpty();
     }
 
     /// A member that the list has as unstarted has acknowledged nothing.
@@ -158,7 +158,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     private Optional<StartVerdict> checkUnreadVoters(List<Voter> read) {
         var unread = relevantHosts()
                 .filter(other -> read.stream().noneMatch(voter -> voter.host().equals(other)))
-                .filter(other -> isHidden(other) || hasOurLog(other))
+                .filter(other -> isUnobserved(other) || hasOurLog(other))
                 .toList();
         var started = unread.stream().filter(this::isStarted).findFirst();
         if (started.isPresent()) {
@@ -244,7 +244,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     /// An unobserved host may run an empty member. That matters while no visible voter has the furthest data.
-    private Optional<StartVerdict> checkHiddenVoters(Voter own, List<Voter> all, List<Voter> voting) {
+    private Optional<StartVerdict> checkUnobservedVoters(Voter own, List<Voter> all, List<Voter> voting) {
         var hidden = relevantHosts()
                 .filter(host -> seen.facts(host).isEmpty() && seen.mayListenAt(host))
                 .toList();
@@ -277,7 +277,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         }
 
         var data = seen.data(host);
-        var forgot = (copy.get().isEmpty() && isWrittenElsewhere())
+        var forgot = (copy.get().isEmpty() && isClusterNonEmpty())
                 || data.filter(this::hasBootstrappedAgain).isPresent()
                 || data.flatMap(DataDirectory::times)
                         .filter(DataTimes::isOfACopy)
@@ -308,7 +308,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                         || (!start.givenUp().contains(host) && (isRejoin() || !seen.isRetired(host))));
     }
 
-    private boolean isWrittenElsewhere() {
+    private boolean isClusterNonEmpty() {
         return seen.before().filter(then -> then.revision() > 1 && isRejoin()).isPresent()
                 || relevantHosts()
                         .flatMap(host -> Copy.on(host, seen).stream())
@@ -320,7 +320,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     /// Whether the host, or the data directory of its masked unit, could not be seen.
-    private boolean isHidden(Address host) {
+    private boolean isUnobserved(Address host) {
         return seen.facts(host).isEmpty()
                 || (seen.unit(host).isPresent() && seen.data(host).isEmpty());
     }

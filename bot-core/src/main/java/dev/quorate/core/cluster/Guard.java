@@ -112,13 +112,13 @@ public final class Guard {
         var during = arithmetic.during(change);
 
         if (during.voters() == 0) {
-            return object(Reason.LOSES_QUORUM, "That would remove the last voter.");
+            return refuseChange(Reason.LOSES_QUORUM, "That would remove the last voter.");
         }
         if (!during.holds()) {
             var left = "only " + during.healthy() + " of " + during.voters()
                     + " voters would be healthy, and a quorum needs " + during.majority() + ".";
             return change instanceof Change.Stop && before.voters() <= 2
-                    ? object(Reason.OUTAGE, "That would cause an outage: " + left)
+                    ? refuseChange(Reason.OUTAGE, "That would cause an outage: " + left)
                     : Optional.of(
                             objectToMissingVotes(Reason.LOSES_QUORUM, "The cluster would lose quorum: " + left, now));
         }
@@ -149,7 +149,7 @@ public final class Guard {
 
     private static Optional<Objection> checkLeader(Change.Guarded change, ClusterHealth.Clear now) {
         if (now.leader().isNobody()) {
-            return object(Reason.NO_QUORUM, "The cluster has no leader at this moment.");
+            return refuseChange(Reason.NO_QUORUM, "The cluster has no leader at this moment.");
         }
         return switch (change) {
             case Change.Stop(var id) ->
@@ -158,7 +158,7 @@ public final class Guard {
             case Change.MoveLeader(_, var to) ->
                 now.member(to).filter(Member::voter).filter(now::healthy).isPresent()
                         ? Optional.empty()
-                        : object(
+                        : refuseChange(
                                 Reason.LEADER, "Member " + to + " is not a healthy voter, so it cannot become leader.");
             case Change.AddLearner _, Change.AddVoter _, Change.Promote _ -> Optional.empty();
         };
@@ -170,7 +170,7 @@ public final class Guard {
     }
 
     private static Optional<Objection> objectToLeader(MemberId id) {
-        return object(Reason.LEADER, "Member " + id + " is the leader. Leadership has to move first.");
+        return refuseChange(Reason.LEADER, "Member " + id + " is the leader. Leadership has to move first.");
     }
 
     private static Optional<Objection> checkAlarms(Change.Guarded change, ClusterHealth.Clear now) {
@@ -300,7 +300,7 @@ public final class Guard {
         var isRestart = change instanceof Change.Stop || change instanceof Change.MoveLeader;
         var joins = isAdd(change) || change instanceof Change.Promote;
         var repairs = now.isAll(Generation.V3) && (joins || removesDivergentMember(change, now));
-        if (!mixed || isRestart || repairs || takesNoVote(change, now)) {
+        if (!mixed || isRestart || repairs || removesNoHealthyVoter(change, now)) {
             return Optional.empty();
         }
         var running = versions.stream().distinct().map(Version::toString).collect(Collectors.joining(" and "));
@@ -310,7 +310,7 @@ public final class Guard {
                 Remedy.beforeAskingAgain("Finish the upgrade or roll it back. `health` shows each member's version.")));
     }
 
-    private static boolean takesNoVote(Change.Guarded change, ClusterHealth.Clear now) {
+    private static boolean removesNoHealthyVoter(Change.Guarded change, ClusterHealth.Clear now) {
         return change instanceof Change.RemoveMember(var id)
                 && now.healthyVoters().stream().noneMatch(member -> member.id().equals(id));
     }
@@ -319,7 +319,7 @@ public final class Guard {
         return ServerVerdict.predicted(change, now).map(why -> new Objection(Reason.ETCD_REFUSES, why));
     }
 
-    private static Optional<Objection> object(Reason reason, String why) {
+    private static Optional<Objection> refuseChange(Reason reason, String why) {
         return Optional.of(new Objection(reason, why));
     }
 }

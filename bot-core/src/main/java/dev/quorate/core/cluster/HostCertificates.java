@@ -96,11 +96,11 @@ public record HostCertificates(
     /// Returns the ports that show another certificate than the one in their file.
     public List<Use> stalePorts() {
         return Stream.of(Use.SERVER, Use.PEER)
-                .filter(use -> connections.shown().containsKey(use) && !showsItsFile(use))
+                .filter(use -> connections.shown().containsKey(use) && !servesCurrentFile(use))
                 .toList();
     }
 
-    public boolean showsItsFile(Use use) {
+    public boolean servesCurrentFile(Use use) {
         var shown = connections.shown().get(use);
         var inFile = findPair(use).flatMap(pair -> pair.current().chain());
         return shown != null && inFile.isPresent() && inFile.get().leaf().equals(shown.leaf());

@@ -279,12 +279,12 @@ public final class SnapshotCatalog {
                 .filter(good -> good.provenance().keysLost().isPresent()
                         || !(Copy.of(good, lineage).isOutdatedBy(Copy.of(one, lineage))
                                 || isEmpty(good)
-                                || isOfPassingCluster(good)));
+                                || isOfTransientCluster(good)));
     }
 
     /// Whether it is of another cluster that answered at the endpoints for a while. An unknown id before all known
     /// ones may be from before this bot's time.
-    private boolean isOfPassingCluster(Snapshot one) {
+    private boolean isOfTransientCluster(Snapshot one) {
         var olderIds = olderThan(one).flatMap(older -> older.provenance().cluster().stream());
         return isOfAnotherCluster(one) && olderIds.anyMatch(lineage::knows);
     }

@@ -66,7 +66,7 @@ public record SplitBrain(List<Side> sides) {
         var groups = switch (seen.health()) {
             case ClusterHealth.Blind _ -> isDenied(seen) ? List.<Side>of() : groupByCluster(seen);
             case ClusterHealth.Clear health -> groupByData(seen, health);
-            case ClusterHealth.NoQuorum _ -> findStoppedSingles(seen);
+            case ClusterHealth.NoQuorum _ -> findSingleMemberSides(seen);
         };
         return groups.size() < 2
                 ? Optional.empty()
@@ -154,7 +154,7 @@ public record SplitBrain(List<Side> sides) {
     }
 
     /// Without a quorum, a split shows only if every log is that of a cluster of one.
-    private static List<Side> findStoppedSingles(ClusterState seen) {
+    private static List<Side> findSingleMemberSides(ClusterState seen) {
         var sides = new ArrayList<Side>();
         for (var host : seen.addresses()) {
             var log = seen.wal(host);

@@ -29,7 +29,7 @@ record CommandWords(List<String> words, Optional<String> cluster, Optional<Strin
     }
 
     static CommandWords of(String line) {
-        var text = pluralize(truncate(line));
+        var text = pluralizeMemberCommand(truncate(line));
         var because = indexOfWord(text, BECAUSE);
         var reason = text.substring(Math.min(because + BECAUSE.length(), text.length()));
         var words = new ArrayList<>(Arrays.stream(text.substring(0, because).split("[\\s,]+", -1))
@@ -47,7 +47,7 @@ record CommandWords(List<String> words, Optional<String> cluster, Optional<Strin
     /// Reads `replace member X with Y` and `replace member X,Y` as `replace members`, and `add member X,Y` as `add
     /// members`. The commands need leading words of their own, but nobody should have to know that. Only a comma
     /// makes a list: other words after X are a reason.
-    private static String pluralize(String line) {
+    private static String pluralizeMemberCommand(String line) {
         var head = SEVERAL_MEMBERS.matcher(line);
         return head.lookingAt() ? head.group() + "s" + line.substring(head.end()) : line;
     }

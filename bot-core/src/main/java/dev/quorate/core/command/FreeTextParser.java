@@ -63,7 +63,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// - `parsed`: what [#parseCommand] made of it
     /// - `typed`: the message with its line breaks
     public ParsedCommand interpret(ParsedCommand parsed, String typed) {
-        if (isMeant(parsed)
+        if (isIntendedCommand(parsed)
                 ? !(isHelp(parsed) && isCryForHelp(typed))
                 : InformalDecision.of(typed).isPresent()) {
             return parsed;
@@ -143,7 +143,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// Returns the objection in words that nobody addressed to the bot, unless they are a command.
     public Optional<ParsedCommand.Objection> findOverheardObjection(ParsedCommand parsed, String typed) {
         var text = sanitize(typed);
-        if (isMeant(parsed)
+        if (isIntendedCommand(parsed)
                 || grammar.findCommand(text).filter(FreeTextParser::isVote).isPresent()) {
             return Optional.empty();
         }
@@ -156,7 +156,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
 
     /// Whether words that nobody addressed to the bot are for it. `logs look fine` only begins like a question. A
     /// mistyped plan, vote or order is answered, because silence would look like acceptance.
-    public boolean isForUs(ParsedCommand parsed, String line) {
+    public boolean isMeantForBot(ParsedCommand parsed, String line) {
         return switch (parsed) {
             case ParsedCommand.NotUnderstood no ->
                 no.command()
@@ -164,16 +164,16 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                                 .filter(CommandDefinition::isQuestion)
                                 .isEmpty();
             case ParsedCommand.ClusterQuestion clusterQuestion ->
-                isMeant(parsed)
+                isIntendedCommand(parsed)
                         && clusterQuestion.member().stream()
                                 .allMatch(member -> Sentence.findMention(lower(member.word()), known)
                                         .isPresent());
-            case ParsedCommand other -> isMeant(other);
+            case ParsedCommand other -> isIntendedCommand(other);
         };
     }
 
     /// `diagnose please`, `logs on node2` and `help etcd is down` fit the grammar only by accident.
-    private boolean isMeant(ParsedCommand parsed) {
+    private boolean isIntendedCommand(ParsedCommand parsed) {
         return switch (parsed) {
             case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _ -> false;
             case ParsedCommand.ClusterQuestion(_, var cluster, var member) ->
@@ -289,7 +289,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     }
 
     private Optional<ParsedCommand> parseWithoutTypos(String text) {
-        return grammar.correctTypos(text).map(grammar::parse).filter(this::isMeant);
+        return grammar.correctTypos(text).map(grammar::parse).filter(this::isIntendedCommand);
     }
 
     private static String lower(String text) {

@@ -40,7 +40,7 @@ public final class Grammar {
 
     /// Parses a line. Never throws, whatever the input.
     public ParsedCommand parse(String line) {
-        var words = keepCommandsOn(CommandWords.of(line));
+        var words = keepOnInCommand(CommandWords.of(line));
         var named = findCommand(words);
         if (line.length() > CommandWords.LONGEST) {
             var why = "Your message is longer than " + CommandWords.LONGEST + " characters.";
@@ -53,7 +53,7 @@ public final class Grammar {
         if (named.isEmpty()) {
             return suggestCommand(words);
         }
-        return words.fitsCharset() || hasBareReason(named.get(), words)
+        return words.fitsCharset() || hasReasonWithoutBecause(named.get(), words)
                 ? parseArguments(named.get(), words)
                 : reject(
                         "Only letters, digits and . _ : - are allowed in a command. No word may start with `-`.",
@@ -72,7 +72,7 @@ public final class Grammar {
 
     /// Returns the command that the line begins with.
     Optional<CommandDefinition> findCommand(String line) {
-        return findCommand(keepCommandsOn(CommandWords.of(line)));
+        return findCommand(keepOnInCommand(CommandWords.of(line)));
     }
 
     private Optional<CommandDefinition> findCommand(CommandWords words) {
@@ -83,14 +83,14 @@ public final class Grammar {
 
     /// Returns the line without the typos in its command's leading words.
     Optional<String> correctTypos(String line) {
-        var words = keepCommandsOn(CommandWords.of(line));
+        var words = keepOnInCommand(CommandWords.of(line));
         return findCommand(words)
                 .or(() -> TypoMatcher.findCommand(words.words(), commands))
                 .map(command -> words.withHead(command.head()));
     }
 
     /// In `mount disk on X` the `on` belongs to the command, and X is no cluster.
-    private CommandWords keepCommandsOn(CommandWords words) {
+    private CommandWords keepOnInCommand(CommandWords words) {
         var said = " " + words.lowerCaseText() + " on";
         return commands.stream().anyMatch(command -> said.endsWith(" " + command.head()))
                 ? words.withoutClusterClause()
@@ -98,7 +98,7 @@ public final class Grammar {
     }
 
     /// Whether a whole request for a plan is followed by a sentence. That is refused too, with the words to say.
-    private static boolean hasBareReason(CommandDefinition command, CommandWords words) {
+    private static boolean hasReasonWithoutBecause(CommandDefinition command, CommandWords words) {
         var parts = command.phrase().parts();
         return command.meaning() instanceof CommandDefinition.PlanRequest
                 && parts.stream().noneMatch(Phrase.Clause.class::isInstance)
@@ -149,7 +149,7 @@ public final class Grammar {
             case CommandDefinition.BotQuestion(var kind)
             when rest.words().size() > 1 && kind != ParsedCommand.QuestionKind.HELP -> rejectExtraWords(command);
             case CommandDefinition.BotQuestion(var kind)
-            when !rest.words().isEmpty() && takesNothing(command) -> rejectExtraWords(command);
+            when !rest.words().isEmpty() && takesNoArguments(command) -> rejectExtraWords(command);
             case CommandDefinition.BotQuestion(var kind) ->
                 new ParsedCommand.BotQuestion(kind, namedCluster(rest), String.join(" ", rest.words()));
             case CommandDefinition.RunControl(var action) -> parseRunControl(command, action, rest);
@@ -183,7 +183,7 @@ public final class Grammar {
     /// Also accepts `diagnose member X`.
     private ParsedCommand parseQuestion(CommandDefinition command, Question question, CommandWords rest) {
         var said = rest.words().stream().dropWhile("member"::equalsIgnoreCase).toList();
-        if (said.size() > 1 || (!rest.words().isEmpty() && takesNothing(command))) {
+        if (said.size() > 1 || (!rest.words().isEmpty() && takesNoArguments(command))) {
             return rejectExtraWords(command);
         }
         return said.isEmpty() && command.phrase().parts().getLast() instanceof Phrase.Slot slot && !slot.optional()
@@ -205,7 +205,7 @@ public final class Grammar {
         };
     }
 
-    private static boolean takesNothing(CommandDefinition command) {
+    private static boolean takesNoArguments(CommandDefinition command) {
         return command.phrase().parts().stream().noneMatch(Phrase.Slot.class::isInstance);
     }
 

@@ -36,20 +36,22 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                             FreeTextReplies.memberCommand(Verb.LOGS, host).typed()))
                     .orElseGet(() -> replies.offerMembers(Verb.LOGS)));
         }
-        var clauses = sentence.dropCircumstances().splitClauses();
+        var clauses = sentence.dropTimeClauses().splitClauses();
         var needsDiagnosis = sentence.hasTerm(FAULT) || clauses.anyMatch(clause -> clause.hasTerm(HOW_IS_IT));
         return matchBotQuestion()
                 .map(replies.grammar()::parse)
                 .or(this::matchAlarms)
-                .or(() -> needsDiagnosis ? Optional.empty() : matchAskedFact().or(this::matchUpgrade));
+                .or(() -> needsDiagnosis
+                        ? Optional.empty()
+                        : matchFactInMainClause().or(this::matchUpgrade));
     }
 
     /// In `we took a backup and now kubectl takes ages`, nobody asks for the backups.
-    private Optional<ParsedCommand> matchAskedFact() {
-        var main = sentence.dropCircumstances();
+    private Optional<ParsedCommand> matchFactInMainClause() {
+        var main = sentence.dropTimeClauses();
         return main.splitClauses()
                 .filter(clause -> clause.hasTerm(REQUEST) || sentence.clauses().size() == 1)
-                .flatMap(clause -> new QuestionMatcher(clause, replies).matchFact().stream())
+                .flatMap(clause -> new QuestionMatcher(clause, replies).matchFactQuestion().stream())
                 .findFirst()
                 .map(replies::answer);
     }
@@ -92,7 +94,7 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                                 && !sentence.hasTerm(THE_CLUSTER + "|last|history|did|approved?|deny")));
     }
 
-    private Optional<String> matchFact() {
+    private Optional<String> matchFactQuestion() {
         if (sentence.hasTerm("snapshots?") && !sentence.hasTerm("remove")) {
             return Optional.of("snapshots");
         }
@@ -176,10 +178,11 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
     /// slow` and `what does the cluster cost` have a word that the bot cannot place, and no second sign.
     Optional<ParsedCommand> matchDiagnosis() {
         var isMeant = (sentence.hasTerm(THE_CLUSTER) && sentence.hasTerm(SIGN))
-                || (isFamiliar(sentence) && sentence.hasTerm(SIGN, THE_CLUSTER, WHAT_NOW, "should|logs|is (?:i )?back"))
-                || sentence.dropCircumstances()
+                || (hasOnlyKnownTerms(sentence)
+                        && sentence.hasTerm(SIGN, THE_CLUSTER, WHAT_NOW, "should|logs|is (?:i )?back"))
+                || sentence.dropTimeClauses()
                         .splitClauses()
-                        .anyMatch(clause -> isFamiliar(clause) && clause.hasTerm(CRY, WHAT_NOW, HOW_IS_IT));
+                        .anyMatch(clause -> hasOnlyKnownTerms(clause) && clause.hasTerm(CRY, WHAT_NOW, HOW_IS_IT));
         return Optional.of(replies.answerDiagnose(sentence.onlyKnownHost())).filter(_ -> isMeant);
     }
 
@@ -193,7 +196,7 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
         return sentence.hasTerm(SIGN, THE_CLUSTER);
     }
 
-    private static boolean isFamiliar(Sentence words) {
+    private static boolean hasOnlyKnownTerms(Sentence words) {
         return Stream.of(words.text().split(" ", -1))
                 .allMatch(term -> Synonyms.isFamiliar(term) || term.matches(THE_CLUSTER));
     }

@@ -228,7 +228,7 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
     }
 
     /// Returns the sentence without what it only mentions as a circumstance.
-    Sentence dropCircumstances() {
+    Sentence dropTimeClauses() {
         var rest = clauses.stream()
                 .map(clause -> CIRCUMSTANCE.matcher(clause).replaceAll("").strip())
                 .filter(clause -> !clause.isEmpty());

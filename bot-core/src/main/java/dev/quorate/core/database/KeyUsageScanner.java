@@ -85,7 +85,8 @@ public final class KeyUsageScanner {
             }
             var free = Math.max(0, bolt.pageCount() - used) * bolt.pageSize();
             for (var shares = 1; shares <= MOST_SHARES; shares *= 4) {
-                var sums = scanInShares(keys, EtcdDatabase.readNumber(meta, "finishedCompactRev"), shares, mostSlots);
+                var sums =
+                        scanByHashShare(keys, EtcdDatabase.readNumber(meta, "finishedCompactRev"), shares, mostSlots);
                 if (sums.isPresent()) {
                     var prefixes = sums.get().prefixes().toList();
                     var usage = new Usage.Read(bolt.pageCount() * bolt.pageSize(), free, prefixes);
@@ -100,7 +101,7 @@ public final class KeyUsageScanner {
     }
 
     /// Empty if a share has too many keys.
-    private static Optional<Sums> scanInShares(BoltBucket keys, long compacted, int shares, int mostSlots)
+    private static Optional<Sums> scanByHashShare(BoltBucket keys, long compacted, int shares, int mostSlots)
             throws IOException {
         var sums = new Sums(new PrefixTotals(), new PermanentKeyCounter());
         try {

@@ -26,7 +26,7 @@ public final class SnapshotInspector {
             for (var name : BUCKETS) {
                 var bucket = bolt.findBucket(name);
                 if (bucket.isPresent()) {
-                    bucket.get().walkBackward(new KeyOrderCheck(file.size()));
+                    bucket.get().walkBackward(new KeyOrderVerifier(file.size()));
                 }
             }
             return Optional.empty();
@@ -36,11 +36,11 @@ public final class SnapshotInspector {
     }
 
     /// Demands that the keys descend, and that all values lie within the file.
-    private static final class KeyOrderCheck implements BoltBucket.Visitor {
+    private static final class KeyOrderVerifier implements BoltBucket.Visitor {
         private final long size;
         private byte[] later = new byte[0];
 
-        KeyOrderCheck(long size) {
+        KeyOrderVerifier(long size) {
             this.size = size;
         }
 

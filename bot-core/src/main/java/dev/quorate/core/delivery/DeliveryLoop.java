@@ -2,7 +2,7 @@ package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.delivery.channel.DeliveryContext;
-import dev.quorate.core.delivery.channel.DirectIncidentSender;
+import dev.quorate.core.delivery.channel.UnstoredIncidentSender;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatLimits;
@@ -28,13 +28,13 @@ import org.slf4j.LoggerFactory;
 public final class DeliveryLoop<M> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryLoop.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
-    private static final Duration FULL = Duration.ofMillis(200);
+    private static final Duration FULL_QUEUE_PAUSE = Duration.ofMillis(200);
     private static final Duration ERROR_PAUSE = Duration.ofSeconds(5);
-    private static final Duration TO_CLOSE = Duration.ofSeconds(3);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
     private final DeliveryContext<M> context;
     private final OutboxDispatcher<M> dispatcher;
-    private final Map<String, DirectIncidentSender<M>> unstored = new ConcurrentHashMap<>();
+    private final Map<String, UnstoredIncidentSender<M>> unstored = new ConcurrentHashMap<>();
     private final ChatDialect dialect;
     private final Clock clock;
     private final Clock steady;
@@ -79,7 +79,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     /// Needs neither the store nor a `start`. Returns immediately.
     void sendUnstored(Place place, Notice.Incident incident) {
         unstored.computeIfAbsent(place.channel(), channel -> {
-                    var sender = new DirectIncidentSender<>(channel, context);
+                    var sender = new UnstoredIncidentSender<>(channel, context);
                     startSender(sender::sendNext);
                     return sender;
                 })
@@ -96,7 +96,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
             running = List.copyOf(threads);
         }
         running.forEach(Thread::interrupt);
-        var deadline = System.nanoTime() + TO_CLOSE.toNanos();
+        var deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
         for (var thread : running) {
             try {
                 thread.join(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));
@@ -131,7 +131,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
                     dispatcher.dispatchBacklog();
                     isOpen = true;
                 }
-                var pause = dispatcher.dispatchNew() ? POLL_INTERVAL : FULL;
+                var pause = dispatcher.dispatchNew() ? POLL_INTERVAL : FULL_QUEUE_PAUSE;
                 wakeAll();
                 await(somethingWaits, pause);
             } catch (InterruptedException _) {

@@ -3,7 +3,7 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.channel.ChannelSender;
 import dev.quorate.core.delivery.channel.DeliveryContext;
-import dev.quorate.core.delivery.channel.PictureSender;
+import dev.quorate.core.delivery.channel.QuorumPictureSender;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.Place;
@@ -24,14 +24,14 @@ final class OutboxDispatcher<M> {
     private static final Url NOWHERE = new Url("http", "127.0.0.1", 2379);
 
     private final DeliveryContext<M> context;
-    private final Consumer<ChannelSender<M>> begun;
+    private final Consumer<ChannelSender<M>> onNewSender;
     private final Map<String, ChannelSender<M>> senders = new HashMap<>();
-    private long sorted;
+    private long lastDispatched;
 
-    /// `begun` is called once for each sender, when it has its first outbox entry.
-    OutboxDispatcher(DeliveryContext<M> context, Consumer<ChannelSender<M>> begun) {
+    /// `onNewSender` is called once for each sender, when it has its first outbox entry.
+    OutboxDispatcher(DeliveryContext<M> context, Consumer<ChannelSender<M>> onNewSender) {
         this.context = context;
-        this.begun = begun;
+        this.onNewSender = onNewSender;
     }
 
     /// Distributes all waiting entries before any sender has its first turn. Otherwise a fast sender could split
@@ -40,12 +40,12 @@ final class OutboxDispatcher<M> {
         for (var waiting = nextPage(); !waiting.isEmpty(); waiting = nextPage()) {
             for (var entry : waiting) {
                 senderFor(entry.outgoing().place()).addFromEarlierStart(entry);
-                sorted = entry.number();
+                lastDispatched = entry.number();
             }
         }
         context.auditRecord().openRuns().forEach(this::restoreOpenCard);
-        context.auditRecord().runs().stream().limit(RECENT).forEach(this::restoreOwedPicture);
-        senders.values().forEach(begun);
+        context.auditRecord().runs().stream().limit(RECENT).forEach(this::restorePendingPicture);
+        senders.values().forEach(onNewSender);
     }
 
     /// Distributes new entries. Returns false if some must wait because a sender's queue is full.
@@ -55,7 +55,7 @@ final class OutboxDispatcher<M> {
                 if (!tryEnqueue(entry)) {
                     return false;
                 }
-                sorted = entry.number();
+                lastDispatched = entry.number();
             }
         }
         return true;
@@ -67,13 +67,13 @@ final class OutboxDispatcher<M> {
         var sender = senderFor(entry.outgoing().place());
         var accepted = sender.add(entry);
         if (isNew) {
-            begun.accept(sender);
+            onNewSender.accept(sender);
         }
         return accepted;
     }
 
     private List<OutboxEntry> nextPage() {
-        return context.outbox().pending(context.dialect().chat(), sorted, PAGE);
+        return context.outbox().pending(context.dialect().chat(), lastDispatched, PAGE);
     }
 
     private ChannelSender<M> senderFor(Place place) {
@@ -85,9 +85,9 @@ final class OutboxDispatcher<M> {
         senderOfRun(progress).ifPresent(sender -> sender.trackOpenCard(Card.of(progress, NOWHERE)));
     }
 
-    private void restoreOwedPicture(RunId run) {
-        var picture = context.outbox().metadata(context.dialect().chat(), PictureSender.metadataKey(run));
-        if (picture.equals(Optional.of(PictureSender.OWED))) {
+    private void restorePendingPicture(RunId run) {
+        var picture = context.outbox().metadata(context.dialect().chat(), QuorumPictureSender.metadataKey(run));
+        if (picture.equals(Optional.of(QuorumPictureSender.OWED))) {
             senderOfRun(loadProgress(run)).ifPresent(sender -> sender.queuePicture(run));
         }
     }

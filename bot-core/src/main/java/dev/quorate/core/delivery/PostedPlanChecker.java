@@ -35,10 +35,10 @@ public final class PostedPlanChecker {
     private static final Duration SHARED = Duration.ofSeconds(10);
 
     /// How long a failed check is shared.
-    private static final Duration IN_VAIN = Duration.ofSeconds(1);
+    private static final Duration FAILURE_SHARED = Duration.ofSeconds(1);
 
     /// How long to wait for a repost before requesting another.
-    private static final Duration TO_POST = Duration.ofSeconds(30);
+    private static final Duration REPOST_TIMEOUT = Duration.ofSeconds(30);
 
     private static final int MOST = 10_000;
 
@@ -46,7 +46,7 @@ public final class PostedPlanChecker {
     private final Store store;
     private final ChatDialect dialect;
     private final Function<RunProgress, Url> via;
-    private final Runnable collect;
+    private final Runnable wakeSender;
     private final Clock clock;
     private final Map<RunId, LastCheck> lastChecks = new ConcurrentHashMap<>();
 
@@ -58,19 +58,19 @@ public final class PostedPlanChecker {
     }
 
     /// - `via`: the endpoint that the listed commands of a run point at
-    /// - `collect`: signals that something waits to be sent
+    /// - `wakeSender`: signals that something waits to be sent
     public PostedPlanChecker(
             ChatClient<?> api,
             Store store,
             ChatDialect dialect,
             Function<RunProgress, Url> via,
-            Runnable collect,
+            Runnable wakeSender,
             Clock clock) {
         this.api = api;
         this.store = store;
         this.dialect = dialect;
         this.via = via;
-        this.collect = collect;
+        this.wakeSender = wakeSender;
         this.clock = clock;
     }
 
@@ -82,7 +82,7 @@ public final class PostedPlanChecker {
         }
         return switch (PlanVisibility.load(store.outbox(), dialect.chat(), run)) {
             case PlanVisibility.Nowhere _ -> Optional.of("its card shows only a part, and the rest is on its way");
-            case PlanVisibility.Sent _ ->
+            case PlanVisibility.FileSent _ ->
                 Optional.of(dialect.name() + " took the file with all of it and does not show it yet");
             case PlanVisibility.Missing _ -> awaitRepost(run, lastCheckOf(run));
             case PlanVisibility.OnCard _ ->
@@ -103,13 +103,13 @@ public final class PostedPlanChecker {
         trimCache();
         var known = lastCheckOf(run);
         synchronized (known) {
-            if (isWithin(known.at, known.unread.isEmpty() ? SHARED : IN_VAIN)) {
+            if (isWithin(known.at, known.unread.isEmpty() ? SHARED : FAILURE_SHARED)) {
                 return known.unread;
             }
             var thread = ChannelMetadata.findMessage(store.outbox(), dialect.chat(), ChannelMetadata.rootKey(run))
                     .map(MessageIndex.CardLocation::id);
             known.at = Optional.empty();
-            known.unread = switch (api.stillExist(card.channel(), thread, ids)) {
+            known.unread = switch (api.messagesExist(card.channel(), thread, ids)) {
                 case Result.Done<Boolean>(var exists) ->
                     exists ? recordCheck(known, Optional.empty()) : requestRepost(run, known);
                 case Result.Later<Boolean>(var pause) ->
@@ -151,7 +151,7 @@ public final class PostedPlanChecker {
     /// Waits for a requested repost, or requests it again: the request may have been lost in a restart.
     private Optional<String> awaitRepost(RunId run, LastCheck known) {
         synchronized (known) {
-            return isWithin(known.askedFor, TO_POST) ? MISSING : requestRepost(run, known);
+            return isWithin(known.askedFor, REPOST_TIMEOUT) ? MISSING : requestRepost(run, known);
         }
     }
 
@@ -162,7 +162,7 @@ public final class PostedPlanChecker {
             var card = new Notice.CardShown(Card.of(progress, via.apply(progress)));
             store.outbox().markDelivered(dialect.chat(), List.of(), new PlanVisibility.Missing().toMetadata(run));
             store.outbox().put(clock.now(), List.of(new Outgoing(place, card)));
-            collect.run();
+            wakeSender.run();
         });
         known.askedFor = Optional.of(clock.elapsed());
         return MISSING;

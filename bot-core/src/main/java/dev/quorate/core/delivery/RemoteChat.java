@@ -30,7 +30,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     protected final DeliveryLoop<M> deliveryLoop;
     private final PostedPlanChecker plans;
     private final SecretLinkSender<M> links;
-    private final Function<MessageHandler, InteractionHandler<M>> prompt;
+    private final Function<MessageHandler, InteractionHandler<M>> interactionHandlers;
 
     /// What a chat needs of the bot.
     ///
@@ -57,14 +57,14 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
         deliveryLoop = new DeliveryLoop<>(client, bot.store(), rendering, bot.approvers(), dialect, clock);
         plans = new PostedPlanChecker(client, bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
         cards = new PostedCards(bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
-        prompt = handler -> new InteractionHandler<>(handler, client, rendering, dialect);
+        interactionHandlers = handler -> new InteractionHandler<>(handler, client, rendering, dialect);
     }
 
     /// Returns the state of the inbound connection; empty before the start.
     public abstract Optional<ConnectionState> connectionState();
 
     protected final InteractionHandler<M> interactionHandler(MessageHandler handler) {
-        return prompt.apply(handler);
+        return interactionHandlers.apply(handler);
     }
 
     @Override

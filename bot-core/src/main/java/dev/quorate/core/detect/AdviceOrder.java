@@ -57,7 +57,7 @@ public final class AdviceOrder {
         if (!finding.matters()) {
             return Priority.NOTE;
         }
-        if (Findings.isFromSnapshots(finding)) {
+        if (Findings.isAboutSnapshots(finding)) {
             return Priority.SNAPSHOTS;
         }
         if (finding.layer() == Layer.BOT) {

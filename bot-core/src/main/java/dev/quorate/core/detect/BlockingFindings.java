@@ -29,7 +29,7 @@ public final class BlockingFindings {
     private BlockingFindings() {}
 
     /// What keeps etcd from working on this host would stop a new member too, after the old one is gone.
-    public static Optional<Finding> findOnHost(Address host, ClusterState seen) {
+    public static Optional<Finding> findHostBlocker(Address host, ClusterState seen) {
         return findDefrag(host, seen).or(() -> findHostFault(host, seen));
     }
 
@@ -53,7 +53,7 @@ public final class BlockingFindings {
 
     /// "Will it come back?" Returns why the member that runs on this host must not be stopped for a restart. The
     /// certificates of the others and of the bot count too, because every connection to it will be a new one.
-    public static Optional<Finding> findForRestart(Address host, ClusterState seen) {
+    public static Optional<Finding> findRestartBlocker(Address host, ClusterState seen) {
         var serving = ObservedMember.all(seen).stream()
                 .filter(ObservedMember::isServing)
                 .map(ObservedMember::host)
@@ -80,12 +80,12 @@ public final class BlockingFindings {
     }
 
     /// What no new certificate of a member would cure.
-    public static Optional<Finding> findForRenewal(ClusterState seen) {
+    public static Optional<Finding> findRenewalBlocker(ClusterState seen) {
         return CertificateExpiryDetector.findExpiredCa(seen).or(() -> StaleCertificateDetector.findReplacedCa(seen));
     }
 
     /// What a change of members would not cure, or would hide.
-    public static Optional<Finding> findInCluster(ClusterState seen) {
+    public static Optional<Finding> findClusterBlocker(ClusterState seen) {
         return Stream.of(new UnmountedDiskDetector(), new QuotaDetector())
                 .flatMap(detector -> detector.in(seen).stream())
                 .filter(finding -> List.of(UnmountedDiskDetector.MOST, QuotaDetector.EXCEEDED)

@@ -29,7 +29,7 @@ public record DownMemberDetector(List<HostCause> causes) implements Detector {
                 .flatMap(host -> causes.stream()
                         .flatMap(cause -> cause.detect(host).stream())
                         .limit(1)
-                        .map(finding -> SetupChanges.addBeforeStart(finding, host))
+                        .map(finding -> SetupChanges.addCheckBeforeStart(finding, host))
 
                         // A fault on a spare host harms nobody yet.
                         .map(finding -> host.isMember() ? finding : finding.as(Severity.NOTE)))

@@ -45,9 +45,9 @@ public final class Findings {
         var found = new ArrayList<>(Detectors.runAll(seen));
         found.addAll(new UnexplainedFaults(seen, List.copyOf(found)).detect());
         var all = List.copyOf(found);
-        found.removeIf(
-                finding -> BacklogDetector.isPartOfPause(finding, all) || new QuorumLoss(seen, all).explains(finding));
-        var quorum = new QuorumLoss(seen, List.copyOf(found)).diagnose().filter(_ -> !isPaused(seen, all));
+        found.removeIf(finding ->
+                BacklogDetector.isCausedByDefrag(finding, all) || new QuorumLoss(seen, all).explains(finding));
+        var quorum = new QuorumLoss(seen, List.copyOf(found)).diagnose().filter(_ -> !isPausedByDefrag(seen, all));
         quorum.ifPresent(found::add);
         var weighed = seen.exam()
                 .underWay()
@@ -65,8 +65,8 @@ public final class Findings {
                 .toList();
     }
 
-    /// Like `detect`, with what is wrong with the snapshots. This is for reports: plans and refusals ask `detect`, so a
-    /// late snapshot cannot block or change a repair.
+    /// Like `detect`, with what is wrong with the snapshots. This is for reports: plans and refusals ask `detect`, so
+    /// a late snapshot cannot block or change a repair.
     public static List<Finding> detectWithSnapshots(ClusterState seen) {
         var found = detect(seen);
         // After a mass deletion, `save snapshot` would declare that it was meant.
@@ -82,7 +82,7 @@ public final class Findings {
     }
 
     /// Whether only `detectWithSnapshots` returns it.
-    public static boolean isFromSnapshots(Finding finding) {
+    public static boolean isAboutSnapshots(Finding finding) {
         return isSnapshotWarning(finding) || finding.code().equals(SnapshotHashDetector.CODE);
     }
 
@@ -115,7 +115,7 @@ public final class Findings {
     }
 
     /// Whether nobody serves only because a majority is being defragmented, as a lone member is.
-    public static boolean isPaused(ClusterState seen, List<Finding> findings) {
+    public static boolean isPausedByDefrag(ClusterState seen, List<Finding> findings) {
         return seen.health() instanceof ClusterHealth.NoQuorum
                 && 2 * defragmentingHosts(findings).size() > seen.endpoints().size();
     }
@@ -139,7 +139,7 @@ public final class Findings {
     /// host or with the bot still counts, since it may be why the run has halted.
     private static List<Finding> weighAgainstRun(OpenRun run, List<Finding> found, ClusterState seen) {
         var causes = found.stream()
-                .filter(finding -> run.hosts().isEmpty() || !isExplainedBy(run, finding, seen))
+                .filter(finding -> run.hosts().isEmpty() || !isCausedByRun(run, finding, seen))
                 .toList();
         return causes.stream()
                 .map(finding -> finding.code().equals(OpenRunDetector.HALTED)
@@ -184,7 +184,7 @@ public final class Findings {
                 : Optional.empty();
     }
 
-    private static boolean isExplainedBy(OpenRun run, Finding finding, ClusterState seen) {
+    private static boolean isCausedByRun(OpenRun run, Finding finding, ClusterState seen) {
         var isOurs = run.hosts().stream().anyMatch(finding::isOn);
         return switch (finding.layer()) {
             case BOT, LOAD -> false;

@@ -27,7 +27,7 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
         }
         var causes = found.stream().filter(Finding::matters).toList();
         return causes.stream()
-                .filter(cause -> needsPlan(cause) && !isStartedAgain(cause))
+                .filter(cause -> needsPlan(cause) && !isRestartedByRun(cause))
                 .findFirst()
                 .map(this::adviseAbortFirst)
                 .or(() -> adviseOnAbsentHosts(causes))
@@ -35,8 +35,10 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
                         .flatMap(cause -> adviseManualFix(cause).stream())
                         .findFirst())
                 .or(this::adviseOnSettings)
-                .or(() ->
-                        causes.stream().filter(this::isStartedAgain).findFirst().map(this::adviseStartAgain))
+                .or(() -> causes.stream()
+                        .filter(this::isRestartedByRun)
+                        .findFirst()
+                        .map(this::adviseStartAgain))
                 .orElseGet(this::adviseWithoutCause);
     }
 
@@ -49,7 +51,7 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
     }
 
     /// `resume` and `retry` start a member again that the run had started, if that is all it needs.
-    private boolean isStartedAgain(Finding cause) {
+    private boolean isRestartedByRun(Finding cause) {
         return run.state() != OpenRun.State.HALTED_AGAIN
                 && cause.subject() instanceof Subject.Host(var host)
                 && run.started().contains(host)
@@ -79,7 +81,7 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
                 || causes.stream().anyMatch(cause -> cause.layer() == Layer.BOT && !Findings.isOwnRun(cause))) {
             return Optional.empty();
         }
-        var yes = thenContinue(AbsentHostCures.adviseBringBack(away, seen));
+        var yes = appendContinue(AbsentHostCures.adviseBringBack(away, seen));
         var no = List.of(abortCommand("End the plan."));
         return Optional.of(List.of(new Cure.Choice(AbsentHostCures.askIfReturning(away), yes, no)));
     }
@@ -87,7 +89,7 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
     private Optional<List<Cure>> adviseManualFix(Finding cause) {
         return Optional.of(Findings.keepManualCures(cause.cures()))
                 .filter(cures -> !cures.isEmpty() && (cause.layer() == Layer.HOST || cause.layer() == Layer.BOT))
-                .map(this::thenContinue);
+                .map(this::appendContinue);
     }
 
     /// The gate would refuse the start of a member that the run has stopped.
@@ -97,13 +99,13 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
             if (stopped.isPresent()
                     && StartGate.judgeSettings(StartRequest.toRejoin(host, seen), seen)
                             instanceof StartVerdict.Unsafe unsafe) {
-                return Optional.of(thenContinue(List.of(new Cure.ByHand(unsafe.why() + " " + unsafe.instead()))));
+                return Optional.of(appendContinue(List.of(new Cure.ByHand(unsafe.why() + " " + unsafe.instead()))));
             }
         }
         return Optional.empty();
     }
 
-    private List<Cure> thenContinue(List<Cure> byHand) {
+    private List<Cure> appendContinue(List<Cure> byHand) {
         return Stream.concat(byHand.stream(), Stream.of(continueCommand("Then let the plan go on.")))
                 .toList();
     }

@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.data.DamagedDataCause;
+import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.data.RebuildSource;
-import dev.quorate.core.detect.data.RefoundedCluster;
 import dev.quorate.core.detect.data.SetAsideData;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.Formats;
@@ -103,7 +103,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return Optional.of(allMovedFinding(moved, away));
         }
         var reachesAnyHost = seen.hosts().stream().anyMatch(host -> host.seen().isPresent());
-        return Optional.of(others.size() < majority && reachesAnyHost ? hostsAwayFinding(away) : waitingFinding(away));
+        return Optional.of(others.size() < majority && reachesAnyHost ? hostsAwayFinding(away) : noQuorumFinding(away));
     }
 
     /// A member that has started without a quorum answers no client. It only waits, if too few others could vote. And
@@ -131,10 +131,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 .anyMatch(finding -> finding.isOn(host) && finding.layer() == Layer.HOST && finding.matters());
     }
 
-    private Finding waitingFinding(List<Address> away) {
+    private Finding noQuorumFinding(List<Address> away) {
         var finding = WAITING.inCluster("The cluster has no quorum.").shownBy(describeCopies());
         if (found.stream().anyMatch(Finding::matters)) {
-            if (isStartBarred()) {
+            if (isStartBlocked()) {
                 return addRebuildCures(finding.meaning(EFFECT + " A start of single members could lose writes."), away);
             }
             var returns = finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
@@ -153,7 +153,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     }
 
     /// Whether the gate keeps a member down whose data is needed, and no member can be started instead.
-    private boolean isStartBarred() {
+    private boolean isStartBlocked() {
         var stopped = found.stream()
                 .filter(one -> one.matters() && one.layer() == Layer.PROCESS)
                 .toList();
@@ -222,12 +222,12 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private List<Cure> adviseRebuild() {
         var source = new RebuildSource(seen);
         // A move to new disks looks like a new cluster too, so members must also reject each other.
-        var founders = RefoundedCluster.findFounders(seen);
+        var founders = RebootstrappedCluster.findFounders(seen);
         var second = !founders.isEmpty()
                         && seen.voterHosts().stream().anyMatch(host -> BlockingFindings.isRejectedByPeer(host, seen))
                 ? founders
                 : List.<Address>of();
-        Predicate<Address> isUnfit = host -> isDamaged(host) || second.contains(host);
+        Predicate<Address> isUnfit = host -> hasDamagedData(host) || second.contains(host);
         var survivor = source.rankSurvivors().stream().filter(isUnfit.negate()).findFirst();
         var snapshot = source.findBetterSnapshot(survivor);
         if (survivor.isPresent() && snapshot.isEmpty()) {
@@ -278,7 +278,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                         new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE)));
     }
 
-    private boolean isDamaged(Address host) {
+    private boolean hasDamagedData(Address host) {
         return found.stream().anyMatch(one -> one.isOn(host) && DamagedDataCause.barsRecovery(one));
     }
 

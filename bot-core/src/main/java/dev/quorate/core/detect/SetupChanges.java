@@ -35,7 +35,7 @@ record SetupChanges(ObservedMember member) {
 
     /// A finding that only asks for a start is not the whole truth if etcd has ended with an error, and nothing shows
     /// that its cause is gone.
-    static Finding addBeforeStart(Finding finding, ObservedHost host) {
+    static Finding addCheckBeforeStart(Finding finding, ObservedHost host) {
         var onlyStarts = finding.layer() == Layer.PROCESS
                 && !finding.cures().isEmpty()
                 && finding.cures().getFirst() instanceof Cure.Command;
@@ -44,32 +44,33 @@ record SetupChanges(ObservedMember member) {
         }
         return FatalLine.in(host.lastStart().lines())
                 .flatMap(fatal -> ObservedMember.at(host.address(), host.seen())
-                        .flatMap(member -> new SetupChanges(member).addAfterError(fatal, finding.keeping(_ -> false))))
+                        .flatMap(member ->
+                                new SetupChanges(member).addCheckAfterError(fatal, finding.keeping(_ -> false))))
                 .map(checked -> checked.curedBy(finding.cures()))
                 .orElse(finding);
     }
 
     /// Returns the finding with what to check. A file that was changed after the error may be its cure.
-    private Optional<Finding> addAfterError(LogLine fatal, Finding finding) {
+    private Optional<Finding> addCheckAfterError(LogLine fatal, Finding finding) {
         var newest = changedFiles().stream().findFirst().map(Map.Entry::getValue);
         if (newest.filter(fatal.at()::isBefore).isPresent()) {
             return Optional.empty();
         }
         if (newest.isPresent() && lastReadyAt().isPresent()) {
-            return Optional.of(addTo(finding));
+            return Optional.of(addDifferences(finding));
         }
         if (!OWN_ERROR.matcher(fatal.text()).find()) {
             return Optional.empty();
         }
-        return Optional.of(addTo(finding.curedBy(new Cure.ByHand("On " + member.host()
+        return Optional.of(addDifferences(finding.curedBy(new Cure.ByHand("On " + member.host()
                 + ", remove the cause of the error that etcd has logged. Skip this if it is done already."))));
     }
 
     /// Adds what was found as evidence, and what to check as a cure.
-    Finding addTo(Finding finding) {
+    Finding addDifferences(Finding finding) {
         var now = member.seen().at();
         var differences = SetupDifferences.of(member);
-        var unlike = "Unlike on " + differences.modelNames() + ", ";
+        var unlike = "Unlike on " + differences.listReferenceHosts() + ", ";
         var differing = Stream.of(differences.compareHosts(), differences.compareSettings())
                 .filter(clauses -> !clauses.isEmpty())
                 .map(clauses -> new Clue(now, unlike + String.join("; ", clauses) + ".", true))
@@ -82,16 +83,17 @@ record SetupChanges(ObservedMember member) {
         }
         if (!differing.isEmpty()) {
             return found.curedBy(new Cure.ByHand("On " + member.host() + ", correct what differs from "
-                    + differences.modelNames() + ", unless it is meant to."));
+                    + differences.listReferenceHosts() + ", unless it is meant to."));
         }
         return differences.models().isEmpty()
                 ? found
-                : found.shownBy(
-                        Clue.read(now, "I see no difference from the setup of " + differences.modelNames() + "."));
+                : found.shownBy(Clue.read(
+                        now, "I see no difference from the setup of " + differences.listReferenceHosts() + "."));
     }
 
     private Optional<Clue> describeChanges(List<Map.Entry<String, Instant>> files) {
-        var booted = timeline().booted().filter(periodStart()::isBefore).map(at -> "the host booted at " + Utc.day(at));
+        var booted =
+                hostTimes().booted().filter(periodStart()::isBefore).map(at -> "the host booted at " + Utc.day(at));
         var changed = files.stream()
                 .limit(MOST_FILES)
                 .map(file -> Formats.printable(file.getKey()) + " changed at " + Utc.day(file.getValue()));
@@ -100,14 +102,14 @@ record SetupChanges(ObservedMember member) {
                 .map(at -> "Since etcd was last ready, at " + Utc.day(at))
                 .orElse("In the last " + WITHOUT_LOG.toDays() + " days");
         var changes = clauses.isEmpty() ? "no file of its setup changed" : String.join("; ", clauses);
-        return timeline().files().isEmpty()
+        return hostTimes().files().isEmpty()
                 ? Optional.empty()
                 : Optional.of(Clue.read(member.seen().at(), period + ": " + changes + "."));
     }
 
     /// The newest first.
     private List<Map.Entry<String, Instant>> changedFiles() {
-        return timeline().files().entrySet().stream()
+        return hostTimes().files().entrySet().stream()
                 .map(file -> Map.entry(file.getKey(), file.getValue().changed()))
                 .filter(file -> file.getValue().isAfter(periodStart()))
                 .sorted(Map.Entry.<String, Instant>comparingByValue().reversed().thenComparing(Map.Entry::getKey))
@@ -130,10 +132,10 @@ record SetupChanges(ObservedMember member) {
                 .filter(at ->
                         failures.stream().noneMatch(end -> !end.isBefore(at) && end.isBefore(at.plus(SAME_START))))
                 .findFirst()
-                .or(timeline()::ready);
+                .or(hostTimes()::ready);
     }
 
-    private HostTimes timeline() {
+    private HostTimes hostTimes() {
         return member.inspection().map(HostExam::timeline).orElse(HostTimes.UNKNOWN);
     }
 }

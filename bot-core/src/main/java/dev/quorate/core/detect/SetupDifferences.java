@@ -34,7 +34,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
                         : serving);
     }
 
-    String modelNames() {
+    String listReferenceHosts() {
         return ObservedMember.listHosts(models);
     }
 
@@ -50,7 +50,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
                         describeDifference("the issuer of the server certificate", one -> findIssuer(one, Role.SERVER)),
                         compareCaFile(Role.PEER_CA, "peers"),
                         compareCaFile(Role.CLIENT_CA, "clients"),
-                        findOtherValue(LostAddressCause::hasPeerAddress)
+                        findDifferingValue(LostAddressCause::hasPeerAddress)
                                 .filter(theirs -> theirs)
                                 .map(_ -> "the host does not have the address of its peer URL"))
                 .flatMap(Optional::stream)
@@ -58,7 +58,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
     }
 
     private Optional<String> compareCaFile(Role role, String users) {
-        return findOtherValue(one -> MemberCertificate.findChain(one, role).map(ca -> Set.copyOf(ca.all())))
+        return findDifferingValue(one -> MemberCertificate.findChain(one, role).map(ca -> Set.copyOf(ca.all())))
                 .map(_ -> "the CA file for " + users + " has other certificates");
     }
 
@@ -98,12 +98,12 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
     }
 
     private Optional<String> describeDifference(String what, Function<ObservedMember, Optional<String>> fact) {
-        return findOtherValue(fact)
+        return findDifferingValue(fact)
                 .flatMap(theirs -> fact.apply(member).map(own -> what + " is " + own + ", not " + theirs));
     }
 
     /// Returns what the models have, if the member is known to have something else.
-    private <T> Optional<T> findOtherValue(Function<ObservedMember, Optional<T>> fact) {
+    private <T> Optional<T> findDifferingValue(Function<ObservedMember, Optional<T>> fact) {
         var theirs = models.stream()
                 .flatMap(model -> fact.apply(model).stream())
                 .distinct()

@@ -63,7 +63,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
             if (clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)
                     && !isExplained(
                             finding -> finding.subject() instanceof Subject.Host(var host) && member.isAt(host))) {
-                down.add(downFinding(new Address(member.where()), member.endpoint(), why));
+                down.add(memberDownFinding(new Address(member.where()), member.endpoint(), why));
             }
         }
         return List.copyOf(down);
@@ -73,7 +73,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         return ObservedMember.all(seen).stream()
                 .filter(member -> !isExplained(finding -> finding.isOn(member.host())))
                 .flatMap(member -> member.silence().stream())
-                .map(silent -> downFinding(
+                .map(silent -> memberDownFinding(
                         silent.endpoint().address(), silent.endpoint().brief(), silent.why()))
                 .toList();
     }
@@ -82,7 +82,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         return found.stream().filter(Finding::matters).anyMatch(about);
     }
 
-    private Finding downFinding(Address host, String name, String why) {
+    private Finding memberDownFinding(Address host, String name, String why) {
         var isApart = seen.health() instanceof ClusterHealth.Clear clear
                 && seen.answered().stream()
                         .anyMatch(view -> view.endpoint().brief().equals(name) && !clear.isFollowedBy(view.status()));
@@ -110,7 +110,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                                     "On " + host + ", stop etcd. The others keep their quorum.", unit.stopCommand()),
                             new Cure.Command("Then let me compare the data.", BotCommand.DIAGNOSE));
         }
-        var compared = member.map(one -> new SetupChanges(one).addTo(finding.shownBy(quoteLastErrors(one))))
+        var compared = member.map(one -> new SetupChanges(one).addDifferences(finding.shownBy(quoteLastErrors(one))))
                 .orElse(finding);
         return compared.meaning("On " + host + ", " + unit.name() + " is " + unit.activeState() + " (" + unit.subState()
                         + "). Do not replace the member without a cause: a new member may fail in the same way.")

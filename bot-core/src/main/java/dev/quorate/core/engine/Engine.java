@@ -12,9 +12,9 @@ import dev.quorate.core.intake.BotQuestionHandler;
 import dev.quorate.core.intake.ClusterQuestionHandler;
 import dev.quorate.core.intake.CommandDispatcher;
 import dev.quorate.core.intake.CommandGuide;
-import dev.quorate.core.intake.DeliveryTracker;
 import dev.quorate.core.intake.DirectMessageFilter;
 import dev.quorate.core.intake.DuplicateClusterGuard;
+import dev.quorate.core.intake.InboxTracker;
 import dev.quorate.core.intake.IncidentLookup;
 import dev.quorate.core.intake.MessageThrottle;
 import dev.quorate.core.intake.PageLinkHandler;
@@ -96,7 +96,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final People people;
     private final CommandDispatcher dispatch;
     private final MessageThrottle throttle;
-    private final DeliveryTracker deliveries;
+    private final InboxTracker deliveries;
     private final RunResumer runResumer;
     private final Watch watch;
     private final WatchSettings watching;
@@ -124,11 +124,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
         recorder = new RunRecorder(
                 store.auditRecord(), notifier, endpointChooser, new CheckpointSender(parts.witness(), notifier), clock);
         throttle = new MessageThrottle(parts.rateLimit(), people, clock);
-        deliveries = new DeliveryTracker(store.inbox(), notifier, clock);
+        deliveries = new InboxTracker(store.inbox(), notifier, clock);
         var approvers = new ApproverVerifier(people, notifier);
         var planning = new PlanFactory(parts.runbooks());
-        var context =
-                new RunContext(recorder, approvers, store, planning::forAdviceWithoutReads, clock, goingDown::get);
+        var context = new RunContext(recorder, approvers, store, planning::plannerWithoutReads, clock, goingDown::get);
         rooms = new RoomDirectory(parts.clusters().stream()
                 .map(cluster -> new RunQueue(cluster, context))
                 .toList());
@@ -154,8 +153,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 remembering,
                 name -> snapshots.scheduleState(name),
                 name -> OpenRuns.listFor(name, recorder),
-                name -> rooms.findQueue(name).orElseThrow().plannedEffects(),
-                planning::forAdviceWithoutReads,
+                name -> rooms.findQueue(name).orElseThrow().expectedDisruption(),
+                planning::plannerWithoutReads,
                 notifier::tellIncident,
                 watchStore,
                 people,
@@ -266,9 +265,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
     public void handle(IncomingMessage typed) {
         var incoming = typed.withText(PasswordMasker.mask(typed.text()));
         switch (throttle.admit(incoming, notifier.isLive(incoming.place()))) {
-            case MessageThrottle.No(var word) -> word.ifPresent(refusal -> refuseThrottled(incoming, refusal));
-            case MessageThrottle.Yes _ when deliveries.storeIfNew(incoming) -> threads.execute(() -> answer(incoming));
-            case MessageThrottle.Yes _ -> {}
+            case MessageThrottle.Throttled(var word) -> word.ifPresent(refusal -> refuseThrottled(incoming, refusal));
+            case MessageThrottle.Admitted _
+            when deliveries.storeIfNew(incoming) -> threads.execute(() -> answer(incoming));
+            case MessageThrottle.Admitted _ -> {}
         }
     }
 

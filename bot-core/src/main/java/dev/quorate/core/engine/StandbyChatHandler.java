@@ -29,14 +29,14 @@ public final class StandbyChatHandler implements MessageHandler {
     @Override
     public void handle(IncomingMessage incoming) {
         switch (throttle.admit(incoming, false)) {
-            case MessageThrottle.No(var word) ->
+            case MessageThrottle.Throttled(var word) ->
                 word.ifPresent(_ -> LOG.warn("{} says too much at once; not all of it is kept", incoming.account()));
-            case MessageThrottle.Yes _
+            case MessageThrottle.Admitted _
             when inbox.add(incoming, clock.now()) ->
                 LOG.info(
                         "kept for the bot that leads: a delivery of {}",
                         incoming.place().chat());
-            case MessageThrottle.Yes _ -> {}
+            case MessageThrottle.Admitted _ -> {}
         }
     }
 }

@@ -51,11 +51,11 @@ public final class StandbyConsoleHandler implements MessageHandler {
     @Override
     public void handle(IncomingMessage incoming) {
         switch (throttle.admit(incoming, true)) {
-            case MessageThrottle.No(var word) -> word.ifPresent(refusal -> refuse(incoming, refusal));
-            case MessageThrottle.Yes _ when leader.get().isPresent() -> storeForLeader(incoming);
-            case MessageThrottle.Yes _
+            case MessageThrottle.Throttled(var word) -> word.ifPresent(refusal -> refuse(incoming, refusal));
+            case MessageThrottle.Admitted _ when leader.get().isPresent() -> storeForLeader(incoming);
+            case MessageThrottle.Admitted _
             when ReplayPolicy.of(grammar, incoming) == ReplayPolicy.ALWAYS -> storeForNextLeader(incoming);
-            case MessageThrottle.Yes _ -> refuse(incoming, refuseWithoutLeader());
+            case MessageThrottle.Admitted _ -> refuse(incoming, refuseWithoutLeader());
         }
     }
 
@@ -64,7 +64,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
         if (storeForLeader(incoming)) {
             var text = "No bot is active right now. The next one handles this `"
                     + TextEscaper.escapeLine(incoming.text()) + "` before any run continues.";
-            chat.tell(new Place(incoming.place().room(), "announcement"), new Notice.Answered(text));
+            chat.showNotice(new Place(incoming.place().room(), "announcement"), new Notice.Answered(text));
         }
     }
 
@@ -81,7 +81,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
         } catch (StoreException e) {
             var text = "I could not pass this to the active bot: " + e.getMessage()
                     + ". It may have arrived anyway, so ask `status` before you say it again.";
-            chat.tell(incoming.place(), new Notice.Broken("", text));
+            chat.showNotice(incoming.place(), new Notice.Broken("", text));
             return false;
         }
     }
@@ -94,6 +94,6 @@ public final class StandbyConsoleHandler implements MessageHandler {
     }
 
     private void refuse(IncomingMessage incoming, Refusal refusal) {
-        chat.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
+        chat.showNotice(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
     }
 }

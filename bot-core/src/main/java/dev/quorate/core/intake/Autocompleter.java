@@ -28,7 +28,7 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
         return switch (kind) {
             case MEMBER -> filterByTyped(here.stream().flatMap(Autocompleter::memberCandidates), typed);
             case MEMBERS -> completeList(here, typed);
-            case ADDRESS -> filterByTyped(here.stream().flatMap(Autocompleter::hostsFreeFirst), typed);
+            case ADDRESS -> filterByTyped(here.stream().flatMap(Autocompleter::hostCandidates), typed);
             case CLUSTER ->
                 filterByTyped(
                         rooms.queuesInRoom(room).stream()
@@ -88,7 +88,7 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     }
 
     /// Lists hosts without a member first, because a user who is entering an address usually wants a new host.
-    private static Stream<CompletionItem> hostsFreeFirst(RunQueue queue) {
+    private static Stream<CompletionItem> hostCandidates(RunQueue queue) {
         var hosts = queue.inventory().hosts();
         return Stream.concat(
                 spareHosts(queue),
@@ -116,7 +116,7 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     }
 
     private static Stream<CompletionItem> snapshotCandidates(RunQueue queue) {
-        return queue.cluster().etcd().snapshots().stream()
+        return queue.cluster().etcd().listSnapshots().stream()
                 .map(Snapshot::fileName)
                 .map(CompletionItem::of);
     }

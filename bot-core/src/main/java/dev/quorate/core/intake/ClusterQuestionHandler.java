@@ -53,8 +53,8 @@ public record ClusterQuestionHandler(
     private void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command, ClusterPorts cluster)
             throws InterruptedException {
         var question = command.question();
-        var seen = observer.observe(cluster, new Purpose.Answer(List.of(), addPast), question.details());
-        var planner = planning.forAnswer(cluster, clock, question);
+        var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), question.details());
+        var planner = planning.plannerForAnswer(cluster, clock, question);
         if (question instanceof MissingSourceQuestion source) {
             var advice = new Advisor(planner, seen).advise();
             var findings = advice.findings().stream()

@@ -54,7 +54,8 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                             findConcernedRuns(incoming, objection).findAny().isPresent())
                     .map(ParsedCommand.class::cast)
                     .or(() -> Optional.of(parsed)
-                            .filter(_ -> freeTextParser.isForUs(parsed, toOneLine(incoming)) || mayMeanStop(incoming)));
+                            .filter(_ -> freeTextParser.isMeantForBot(parsed, toOneLine(incoming))
+                                    || mayMeanStop(incoming)));
         }
         return Optional.of(freeTextParser.interpret(parsed, incoming.text()));
     }

@@ -70,7 +70,7 @@ public final class DuplicateClusterGuard {
         }
         var instead = "Wait until it ends, or ask `status` in a room of " + other + ".";
         return switch (known.getOrDefault(clusterPair(queue, run), new ClusterOverlap.Unsure())) {
-            case ClusterOverlap.Apart _ -> Optional.empty();
+            case ClusterOverlap.Distinct _ -> Optional.empty();
             case ClusterOverlap.Same(var why) ->
                 Optional.of(refuseAsBusy(
                         queue, run, other + " is the same etcd as " + queue.name() + ": " + why + ".", instead));

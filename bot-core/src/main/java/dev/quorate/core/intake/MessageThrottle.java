@@ -36,10 +36,10 @@ public final class MessageThrottle {
 
     public sealed interface Admission {}
 
-    public record Yes() implements Admission {}
+    public record Admitted() implements Admission {}
 
     /// - `word`: the refusal to send; empty if one was sent a moment ago
-    public record No(Optional<Refusal> word) implements Admission {}
+    public record Throttled(Optional<Refusal> word) implements Admission {}
 
     public MessageThrottle(RateLimit rateLimit, People people, Clock clock) {
         this.rateLimit = rateLimit;
@@ -59,14 +59,14 @@ public final class MessageThrottle {
         var before = used.computeIfAbsent(
                 who, _ -> new Used(new RateLimiter(rateLimit.each(), rateLimit.atOnce()), Optional.empty()));
         if (before.limiter().tryTake(now)) {
-            return new Yes();
+            return new Admitted();
         }
         var toldLately = before.told().filter(at -> now.isBefore(at.plus(BETWEEN_WORDS)));
         if (!waits && toldLately.isPresent()) {
-            return new No(Optional.empty());
+            return new Throttled(Optional.empty());
         }
         used.put(who, new Used(before.limiter(), Optional.of(now)));
-        return new No(Optional.of(new Refusal(
+        return new Throttled(Optional.of(new Refusal(
                 "I ignored this.",
                 "You said more than " + rateLimit.atOnce() + " things at once, and others wait meanwhile.",
                 "Say it again more slowly: I accept one every "

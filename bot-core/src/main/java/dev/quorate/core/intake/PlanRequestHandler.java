@@ -126,7 +126,7 @@ public record PlanRequestHandler(
             IncomingMessage incoming, Refusal refusal, RunQueue queue, ClusterState observed, boolean mayReadLogs) {
 
         var seen = OpenRuns.addTo(observed, recorder);
-        var advisor = new Advisor(planning.forAdvice(queue.cluster(), clock, Purpose.Effort.LIGHT), seen);
+        var advisor = new Advisor(planning.plannerForAdvice(queue.cluster(), clock, Purpose.Effort.LIGHT), seen);
         var advice = advisor.advise();
         var findings = advice.findings().stream()
                 .filter(Finding::matters)

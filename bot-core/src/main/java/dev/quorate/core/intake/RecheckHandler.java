@@ -36,7 +36,7 @@ public record RecheckHandler(RoomDirectory rooms, RunRecorder recorder, Notifier
     private ClusterState awaitNoDrift(RunProgress run, ClusterReader cluster) throws InterruptedException {
         var wait = new PollTimer(clock, StepRunner.SETTLE);
         var observer = new Observer(clock);
-        var purpose = new Purpose.Decision(run.plan().focus());
+        var purpose = new Purpose.ForDecision(run.plan().focus());
         var seen = observer.observe(cluster, purpose);
         while (!StateDrift.findBlocking(run, seen.fingerprint()).isEmpty() && wait.hasTimeLeft()) {
             wait.pause();

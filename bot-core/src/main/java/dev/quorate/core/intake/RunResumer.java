@@ -75,7 +75,7 @@ public record RunResumer(
             var why = "The plan was approved until " + Utc.day(found.request().expires())
                     + ", and nothing had been changed by then. To continue, somebody other than "
                     + found.request().asker() + " must agree.";
-            handOver(recorder.append(found.run(), recoveredEvent(found, AWAY)), why, List.of("retry", "abort"));
+            askPerson(recorder.append(found.run(), recoveredEvent(found, AWAY)), why, List.of("retry", "abort"));
             return Optional.empty();
         }
         if (queue.isPresent() && resumable) {
@@ -89,10 +89,10 @@ public record RunResumer(
             reviewWaitingPlan(now);
         } else if (queue.isEmpty()) {
             var why = "Its cluster is not in my configuration. Put it back and reload me (`systemctl reload quorate`).";
-            handOver(now, why, List.of());
+            askPerson(now, why, List.of());
         } else if (now.choices().isEmpty()) {
             var why = "Its cluster is in my configuration again." + HaltedRunText.describeAbort(now);
-            handOver(now, why, List.of("retry", "abort"));
+            askPerson(now, why, List.of("retry", "abort"));
         }
         return Optional.empty();
     }
@@ -125,7 +125,7 @@ public record RunResumer(
         }
     }
 
-    private void handOver(RunProgress progress, String why, List<String> choices) {
+    private void askPerson(RunProgress progress, String why, List<String> choices) {
         recorder.append(progress.run(), new RunEvent.NeedsPerson(why, choices));
     }
 }

@@ -54,8 +54,8 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
                 .mapToObj(number -> StepLabel.of(plan, number))
                 .toList();
         var goals = assignGoals(labels);
-        markRestarts(plan, goals);
-        markUploads(goals);
+        markRestartPhases(plan, goals);
+        markUploadPhases(goals);
         var phases = new ArrayList<PlanPhase>();
         var from = 0;
         for (var to = 1; to <= goals.size(); to++) {
@@ -85,7 +85,7 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
     }
 
     /// The restart of a running member is one phase, from the move of the lead until it has caught up.
-    private static void markRestarts(Plan plan, List<StepGoal> goals) {
+    private static void markRestartPhases(Plan plan, List<StepGoal> goals) {
         var steps = plan.steps();
         for (var stop = 0; stop < steps.size(); stop++) {
             if (steps.get(stop).before() instanceof RestartCheck.ComesBack check) {
@@ -105,7 +105,7 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
     }
 
     /// A cluster that serves gets the snapshot before it is stopped.
-    private static void markUploads(List<StepGoal> goals) {
+    private static void markUploadPhases(List<StepGoal> goals) {
         goals.subList(0, Math.max(0, goals.indexOf(new StepGoal(Purpose.STOP))))
                 .replaceAll(goal -> goal.purpose() == Purpose.RESTORE ? new StepGoal(Purpose.UPLOAD) : goal);
     }

@@ -56,7 +56,7 @@ record PlanRiskText(Plan plan) {
                     + " missing from the cluster.";
         }
         // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
-        var keepsLog = plan.actionsOfType(Action.CommitLog.class).findAny().isPresent()
+        var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
                 || plan.typedRemarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
         return "Writes that never reached " + host + " " + verb + " lost. That includes "
                 + (plan.start().quorum().holds()
@@ -81,7 +81,7 @@ record PlanRiskText(Plan plan) {
                         Optional.of(describeIrreversible()),
                         describeOutage(),
                         describePauses(),
-                        describeFragileWindow(),
+                        describeZeroTolerance(),
                         describeDependents())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
@@ -127,7 +127,7 @@ record PlanRiskText(Plan plan) {
 
     private Optional<String> describeDataSafety() {
         if (describeLoss("").isEmpty()) {
-            var compacts = plan.actionsOfType(Action.Compact.class).findAny().isPresent();
+            var compacts = plan.actions(Action.Compact.class).findAny().isPresent();
             return Optional.of(compacts ? "Every key keeps its value." : "The cluster keeps its data.");
         }
         if (plan.risk() != Risk.DISASTER || !plan.start().quorum().holds()) {
@@ -144,7 +144,7 @@ record PlanRiskText(Plan plan) {
 
     /// A snapshot is named after a moment just before it was taken, so this is an upper bound.
     private String describeSnapshotAge() {
-        return plan.actionsOfType(Action.SendSnapshot.class)
+        return plan.actions(Action.SendSnapshot.class)
                 .findFirst()
                 .flatMap(send -> parseTimestamp(send.fileName()))
                 .filter(plan.observedAt()::isAfter)
@@ -181,16 +181,16 @@ record PlanRiskText(Plan plan) {
     }
 
     private Optional<String> describePauses() {
-        var who = plan.actionsOfType(Action.Defragment.class).count() == 1
+        var who = plan.actions(Action.Defragment.class).count() == 1
                 ? "The member answers"
                 : "One member at a time answers";
-        return plan.actionsOfType(Action.Defragment.class)
+        return plan.actions(Action.Defragment.class)
                 .map(Action.Defragment::foretoldMillis)
                 .max(Long::compare)
                 .map(millis -> who + " no client for about " + Amounts.seconds(Duration.ofMillis(millis)) + ".");
     }
 
-    private Optional<String> describeFragileWindow() {
+    private Optional<String> describeZeroTolerance() {
         var forecast = plan.forecast();
         var fragile = forecast.rows().stream()
                 .filter(row -> !row.cannotBeSpared().isEmpty() && !isBeforeRestore(row.step()))

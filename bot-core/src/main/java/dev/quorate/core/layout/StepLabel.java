@@ -106,7 +106,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case Action.RemoveDropIn on -> onHost(on, REMOVE_SETTINGS, StepRole.TIDY);
             case Action.RemoveSettings on -> onHost(on, REMOVE_SETTINGS, StepRole.TIDY);
             case Action.Reload on ->
-                onHost(on, endsRemoval(plan, number) ? REMOVE_SETTINGS : "Reload systemd", StepRole.TIDY);
+                onHost(on, endsSettingsRemoval(plan, number) ? REMOVE_SETTINGS : "Reload systemd", StepRole.TIDY);
         };
     }
 
@@ -143,7 +143,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
                 && before.host().equals(Optional.of(check.host().value()));
     }
 
-    private static boolean endsRemoval(Plan plan, int number) {
+    private static boolean endsSettingsRemoval(Plan plan, int number) {
         return number > 1
                 && !plan.step(number).pointOfNoReturn()
                 && of(plan, number - 1).words().equals(REMOVE_SETTINGS);

@@ -15,7 +15,7 @@ public final class JavaProxyDefaults {
     private JavaProxyDefaults() {}
 
     /// Must be called before the process makes its first connection.
-    public static void correct() {
+    public static void fixDefaults() {
         // Otherwise Java's HTTP client silently drops the proxy's password.
         if (System.getProperty(LOGINS_NOT_SENT) == null) {
             System.setProperty(LOGINS_NOT_SENT, "");

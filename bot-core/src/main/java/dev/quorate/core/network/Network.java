@@ -28,7 +28,7 @@ public final class Network {
 
     private Network(WebProxySelector proxies, X509ExtendedTrustManager authorities) {
         this.proxies = proxies;
-        trust = new ExplainingTrust(authorities);
+        trust = new ExplainingTrustManager(authorities);
         try {
             tls = SSLContext.getInstance("TLS");
             tls.init(null, new TrustManager[] {trust}, null);
@@ -45,7 +45,7 @@ public final class Network {
     }
 
     /// Uses only Java's own settings.
-    public static Network ofJava() {
+    public static Network withJavaDefaults() {
         return new Network(WebProxySelector.NONE, CertificateAuthorities.javaDefaultTrust());
     }
 
@@ -127,7 +127,7 @@ public final class Network {
             socket.startHandshake();
             return socket;
         } catch (SSLHandshakeException e) {
-            throw e.getCause() instanceof ExplainingTrust.CertificateRefused refused
+            throw e.getCause() instanceof ExplainingTrustManager.CertificateRefused refused
                     ? new ConnectionBlocked(target + ": " + refused.getMessage(), refused.instead)
                     : e;
         }

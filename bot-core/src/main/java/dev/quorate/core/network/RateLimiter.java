@@ -21,7 +21,7 @@ public final class RateLimiter {
     }
 
     /// Starts with one call instead of the whole burst, which the previous process may have used.
-    public static RateLimiter cold(Duration each, int burst) {
+    public static RateLimiter withoutInitialBurst(Duration each, int burst) {
         var limiter = new RateLimiter(each, burst);
         limiter.isCold = true;
         return limiter;
@@ -69,7 +69,7 @@ public final class RateLimiter {
             isCold = false;
         }
         var credit = each.multipliedBy((long) burst - reserve - 1);
-        return later(fullAt.isAfter(now.plus(credit)) ? fullAt.minus(credit) : now, heldUntil);
+        return laterOf(fullAt.isAfter(now.plus(credit)) ? fullAt.minus(credit) : now, heldUntil);
     }
 
     /// Takes back a call that was counted and not made.
@@ -78,15 +78,15 @@ public final class RateLimiter {
     }
 
     /// Blocks calls until this time, at the request of the service.
-    public synchronized void hold(Instant until) {
-        heldUntil = later(until, heldUntil);
+    public synchronized void blockUntil(Instant until) {
+        heldUntil = laterOf(until, heldUntil);
     }
 
     private void take(Instant now) {
-        fullAt = later(fullAt, now).plus(each);
+        fullAt = laterOf(fullAt, now).plus(each);
     }
 
-    private static Instant later(Instant one, Instant other) {
+    private static Instant laterOf(Instant one, Instant other) {
         return one.isAfter(other) ? one : other;
     }
 }

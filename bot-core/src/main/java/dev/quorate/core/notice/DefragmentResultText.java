@@ -15,7 +15,7 @@ final class DefragmentResultText {
     private DefragmentResultText() {}
 
     static boolean appliesTo(Plan plan) {
-        return plan.actionsOfType(Action.Defragment.class).findAny().isPresent();
+        return plan.actions(Action.Defragment.class).findAny().isPresent();
     }
 
     /// Returns a sentence for each member, each with a leading space.

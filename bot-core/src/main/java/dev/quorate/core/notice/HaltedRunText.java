@@ -86,7 +86,7 @@ public final class HaltedRunText {
     /// is nothing to undo or the rollback is already under way.
     public static String describeFirstAbort(RunProgress progress) {
         if (progress.plan().isPastRepair(progress.mark().step())) {
-            var starts = progress.plan().actionsOfType(Action.StartDependents.class);
+            var starts = progress.plan().actions(Action.StartDependents.class);
             return starts.findAny().isPresent()
                     ? " `abort` undoes nothing. It starts the dependent units that can start, and ends the run."
                     : " `abort` ends the run and leaves everything as it is.";

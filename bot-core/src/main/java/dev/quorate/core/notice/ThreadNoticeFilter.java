@@ -65,7 +65,7 @@ public final class ThreadNoticeFilter {
 
     /// Returns all that is `told`, each line of the run with what a thread shows in its place. Votes stay as they are,
     /// because they answer whoever typed them. The end keeps its checkpoint, since a terminal gets no file.
-    public static List<Notice> abridge(
+    public static List<Notice> abridgeForTerminal(
             RunEvent event, RunProgress before, RunProgress now, AuditCheckpoint checkpoint, List<Notice> told) {
         var thread = select(event, before, now, "", told);
         Function<Notice, String> brief = line ->

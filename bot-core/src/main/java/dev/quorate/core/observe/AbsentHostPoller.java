@@ -52,15 +52,15 @@ public final class AbsentHostPoller implements ClusterReader {
         }
         for (var view : seen.endpoints()) {
             var url = view.endpoint();
-            if (lost.contains(url.address()) && isSilent(view)) {
+            if (lost.contains(url.address()) && isUnanswered(view)) {
                 Supplier<EndpointView> read = () -> cluster.etcd().observe(url, TimeoutPolicy.ENDPOINT);
-                endpointPolls.computeIfAbsent(url, _ -> new Poll<>(view, read, AbsentHostPoller::isSilent));
+                endpointPolls.computeIfAbsent(url, _ -> new Poll<>(view, read, AbsentHostPoller::isUnanswered));
             }
         }
     }
 
     /// A refusal counts too, because "no route to host" may take seconds to arrive.
-    private static boolean isSilent(EndpointView view) {
+    private static boolean isUnanswered(EndpointView view) {
         return view instanceof EndpointView.Silent;
     }
 

@@ -36,7 +36,7 @@ final class HashCache {
         this.clock = clock;
     }
 
-    ClusterState addIfCheap(ClusterReader cluster, ClusterState earlier) throws InterruptedException {
+    ClusterState addHashesIfCheap(ClusterReader cluster, ClusterState earlier) throws InterruptedException {
         if (!(earlier.health() instanceof ClusterHealth.Clear health)) {
             return earlier;
         }

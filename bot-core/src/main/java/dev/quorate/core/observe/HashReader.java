@@ -122,10 +122,10 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
 
     private DataHash readHash(MemberData one, long revision) throws InterruptedException {
         var deadline = hashDeadline(one);
-        var hash = etcd.hash(one.endpoint(), revision, deadline);
+        var hash = etcd.readHash(one.endpoint(), revision, deadline);
         for (var tries = 1; hash instanceof DataHash.Behind && tries < TRIES; tries++) {
             clock.pause(BETWEEN);
-            hash = etcd.hash(one.endpoint(), revision, deadline);
+            hash = etcd.readHash(one.endpoint(), revision, deadline);
         }
         return hash;
     }

@@ -48,7 +48,7 @@ public final class Observer {
     public ClusterState observe(ClusterReader cluster, Purpose purpose, Set<Detail> details)
             throws InterruptedException {
         var seen = readFor(purpose, cluster);
-        return purpose instanceof Purpose.Answer answer
+        return purpose instanceof Purpose.ForAnswer answer
                 ? addForAnswer(
                         cluster, details, answer.addPast().apply(addDetails(cluster, withoutHashes(details), seen)))
                 : addDetails(cluster, details, seen);
@@ -90,8 +90,8 @@ public final class Observer {
 
     private ClusterState readFor(Purpose purpose, ClusterReader cluster) throws InterruptedException {
         return switch (purpose) {
-            case Purpose.Decision(var focus) -> reader(cluster).readAll(focus);
-            case Purpose.Answer(var focus, _) ->
+            case Purpose.ForDecision(var focus) -> reader(cluster).readAll(focus);
+            case Purpose.ForAnswer(var focus, _) ->
                 new StateReader(cluster, clock, TimeoutPolicy.Mode.ANSWER).readAll(focus);
             case Purpose.Poll _ -> reader(cluster).readEndpoints();
             case Purpose.ConnectionTest(var deadline) -> reader(cluster).readEndpointsOnce(deadline);
@@ -114,7 +114,7 @@ public final class Observer {
             case Purpose.Refresh(var seen, var focus, var stale) ->
                 reader(cluster).refresh(focus, stale, seen);
             case Purpose.AfterAction(var seen, var focus, var host) ->
-                reader(cluster).refreshAround(host, focus, seen);
+                reader(cluster).refreshAfterAction(host, focus, seen);
             case Purpose.StepChecks checks -> addForStep(cluster, checks);
             case Purpose.StartCheck(var seen) ->
                 new DatabaseReader(cluster).withHiddenQuotas(new StoredDataReader(cluster, clock).addForElection(seen));
@@ -137,7 +137,7 @@ public final class Observer {
         if (details.contains(Detail.USAGE)) {
             return new DatabaseReader(cluster).withUsage(seen);
         }
-        return details.contains(Detail.HASHES) ? hashCache.addIfCheap(cluster, seen) : seen;
+        return details.contains(Detail.HASHES) ? hashCache.addHashesIfCheap(cluster, seen) : seen;
     }
 
     private ClusterState addForAdvice(ClusterReader cluster, Runbook runbook, ClusterState seen, Purpose.Effort effort)

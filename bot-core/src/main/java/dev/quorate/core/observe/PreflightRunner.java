@@ -84,7 +84,7 @@ public record PreflightRunner(EtcdReader etcd, HostReader hosts) {
                 .flatMap(check -> check.snapshot().stream())
                 .distinct()
                 .filter(snapshot ->
-                        etcd.snapshots().stream().map(Snapshot::path).anyMatch(snapshot.path()::equals)
+                        etcd.listSnapshots().stream().map(Snapshot::path).anyMatch(snapshot.path()::equals)
                                 && !etcd.isIntact(snapshot))
                 .toList();
     }

@@ -16,15 +16,15 @@ import java.util.function.UnaryOperator;
 /// Why a cluster is observed. It tells [Observer] what to read and how long to wait. A purpose with an `earlier`
 /// observation builds on that one. `focus` names units and data directories, which are discovered otherwise.
 public sealed interface Purpose {
-    Purpose DECISION = new Decision(List.of());
+    Purpose DECISION = new ForDecision(List.of());
     Purpose POLL = new Poll();
 
     /// Something will be changed because of the result: reads all endpoints and hosts, and repeats each timeout.
-    record Decision(List<HostFocus> focus) implements Purpose {}
+    record ForDecision(List<HostFocus> focus) implements Purpose {}
 
     /// Somebody waits, and nothing is changed: shorter deadlines, and hashes only if no client would notice.
     /// `addPast` adds what the bot remembers: how far the data went, and its open runs.
-    record Answer(List<HostFocus> focus, UnaryOperator<ClusterState> addPast) implements Purpose {}
+    record ForAnswer(List<HostFocus> focus, UnaryOperator<ClusterState> addPast) implements Purpose {}
 
     /// Reads all endpoints and no host.
     record Poll() implements Purpose {}

@@ -57,7 +57,7 @@ record RaftLogComparer(HostReader hosts) {
         for (var host : voters) {
             var answer = seen.data(host)
                     .filter(data -> belongsTo(health.id(), data))
-                    .map(data -> hosts.hasLogged(host, data.path(), entry, READING))
+                    .map(data -> hosts.hasWalEntry(host, data.path(), entry, READING))
                     .filter(shared -> shared != Shared.UNKNOWN);
             if (answer.isPresent()) {
                 return answer;

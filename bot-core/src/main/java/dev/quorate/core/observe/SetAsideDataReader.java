@@ -51,6 +51,7 @@ record SetAsideDataReader(HostReader hosts) {
     }
 
     private Optional<AsideCopy> readCopy(Address host, String path) {
-        return hosts.readSetAside(host, path, DEADLINE).map(stored -> new AsideCopy(host, path, stored.revision()));
+        return hosts.readSetAsideDatabase(host, path, DEADLINE)
+                .map(stored -> new AsideCopy(host, path, stored.revision()));
     }
 }

@@ -54,7 +54,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
     /// All endpoints and no host.
     ClusterState readEndpoints() throws InterruptedException {
         var seen = readOnce(List.of(), Set.of());
-        return hasLeaderWithoutReads(seen) || spansElection(seen) ? readOnce(List.of(), Set.of()) : seen;
+        return hasLeaderWithoutReads(seen) || overlapsElection(seen) ? readOnce(List.of(), Set.of()) : seen;
     }
 
     ClusterState readEndpointsOnce(Duration deadline) throws InterruptedException {
@@ -67,7 +67,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
     /// Whether the cluster has a quorum, but a member that answers seems down only by the leader or term that it
     /// names. Members are not read at one moment. A member that is cut off stays so, and is therefore not waited
     /// for.
-    private static boolean spansElection(ClusterState seen) {
+    private static boolean overlapsElection(ClusterState seen) {
         return seen.health() instanceof ClusterHealth.Clear clear
                 && seen.answered().stream()
                         .map(EndpointView.Answered::status)
@@ -97,7 +97,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
     }
 
     /// Reads all endpoints again after one host was read. The observation is as old as that host's view.
-    ClusterState refreshAround(HostView toRead, List<HostFocus> planned, ClusterState known)
+    ClusterState refreshAfterAction(HostView toRead, List<HostFocus> planned, ClusterState known)
             throws InterruptedException {
         var fresh = readUntilStable(planned, Set.of(), known.hosts());
         var hosts = known.with(toRead).hosts();
@@ -115,7 +115,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
             clock.pause(BETWEEN);
             seen = readOnce(focus, toRead);
         }
-        if (spansElection(seen)) {
+        if (overlapsElection(seen)) {
             clock.pause(BETWEEN);
             return readOnce(focus, toRead);
         }
@@ -139,7 +139,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
             var hostReads = toRead.stream()
                     .map(host -> timeouts.startHostRead(host, findFocus(host, focus)))
                     .toList();
-            var snapshots = cluster.etcd().snapshots();
+            var snapshots = cluster.etcd().listSnapshots();
             var views =
                     new ArrayList<>(timeouts.readEndpoints(cluster.inventory().endpoints(), hostReads));
             views.addAll(

@@ -33,13 +33,13 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
 
     /// Adds the stored data of all hosts to the observation.
     ClusterState addAll(ClusterState seen) throws InterruptedException {
-        return addAll(seen, new LiveLogReader(cluster.hosts()));
+        return addAll(seen, new LiveWalReader(cluster.hosts()));
     }
 
     /// Like `addAll`. Without a quorum it also tells where the logs of running members end, which decides an
     /// election.
     ClusterState addForElection(ClusterState seen) throws InterruptedException {
-        return addAll(seen, new LiveLogReader(cluster.hosts(), true));
+        return addAll(seen, new LiveWalReader(cluster.hosts(), true));
     }
 
     /// Like `addForElection`, for an observation that may have the databases of running members without their logs.
@@ -53,8 +53,8 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         return addForElection(unread);
     }
 
-    private ClusterState addAll(ClusterState seen, LiveLogReader running) throws InterruptedException {
-        var read = running.addAll(new StoppedLogReader(cluster.hosts()).addAll(seen));
+    private ClusterState addAll(ClusterState seen, LiveWalReader running) throws InterruptedException {
+        var read = running.addAll(new StoppedWalReader(cluster.hosts()).addAll(seen));
         var hosts = read.hosts().stream().map(HostView::address).toList();
         var compared = compareWithCluster(hosts, read);
         return compared.beside(compared.hosts().stream()
@@ -68,8 +68,8 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         var address = host.address();
         var lone = KeptCopies.pathsOn(host).stream().filter(path -> path.endsWith(KeptCopies.LONE));
         return lone.flatMap(path -> {
-            var stored = cluster.hosts().readSetAside(address, path, READING);
-            var safe = stored.filter(copy -> isRedundant(copy, own, seen) || isServedOn(address, copy, seen));
+            var stored = cluster.hosts().readSetAsideDatabase(address, path, READING);
+            var safe = stored.filter(copy -> isRedundant(copy, own, seen) || hasLastWriteOn(address, copy, seen));
             long revision = stored.map(DatabaseEnd::revision).orElse(0L);
             return safe.isPresent() ? Stream.empty() : Stream.of(new AsideCopy(address, path, revision, true));
         });
@@ -84,7 +84,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     }
 
     /// In a split there is no one cluster to ask, but the host's own side may have the copy's last write.
-    private boolean isServedOn(Address host, DatabaseEnd copy, ClusterState seen) {
+    private boolean hasLastWriteOn(Address host, DatabaseEnd copy, ClusterState seen) {
         var newest = copy.newest();
         return seen.health() instanceof ClusterHealth.Blind
                 && newest.isPresent()
@@ -96,8 +96,8 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
 
     /// Adds the stored data of one host to the observation.
     ClusterState addHost(Address host, ClusterState seen) {
-        var stopped = new StoppedLogReader(cluster.hosts()).addHost(host, seen);
-        return compareWithCluster(List.of(host), new LiveLogReader(cluster.hosts()).addHost(host, stopped));
+        var stopped = new StoppedWalReader(cluster.hosts()).addHost(host, seen);
+        return compareWithCluster(List.of(host), new LiveWalReader(cluster.hosts()).addHost(host, stopped));
     }
 
     private ClusterState compareWithCluster(List<Address> hosts, ClusterState read) {

@@ -56,7 +56,7 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
                 .map(EndpointView::endpoint)
                 .toList();
         var again = secondDeadline(doubtful, asked, reads);
-        var views = again.isZero() ? first : pickBetterViews(first, readOnce(endpoints, again));
+        var views = again.isZero() ? first : mergeTries(first, readOnce(endpoints, again));
         // If all are late, the cause may well be the bot's: it has just started, or its network is down.
         var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
         for (var view : views) {
@@ -115,7 +115,7 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
     }
 
     /// An endpoint that is late only at the second try keeps its first answer.
-    private static List<EndpointView> pickBetterViews(List<EndpointView> first, List<EndpointView> second) {
+    private static List<EndpointView> mergeTries(List<EndpointView> first, List<EndpointView> second) {
         var views = new ArrayList<EndpointView>();
         for (var index = 0; index < first.size(); index++) {
             var onlyNow = isLate(second.get(index), second) && !isLate(first.get(index), first);

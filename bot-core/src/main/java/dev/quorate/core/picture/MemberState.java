@@ -30,7 +30,7 @@ enum MemberState {
         return label;
     }
 
-    FillStyle paint() {
+    FillStyle fillStyle() {
         return fillStyle;
     }
 }

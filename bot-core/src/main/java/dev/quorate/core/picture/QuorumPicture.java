@@ -57,7 +57,7 @@ public final class QuorumPicture {
                 "quorum-" + timeline.progress().run() + ".png");
     }
 
-    public static TimelineLayout sketch(List<RunEntry> entries) {
+    public static TimelineLayout computeLayout(List<RunEntry> entries) {
         var picture = new QuorumPicture(RunTimeline.of(entries));
         return new TimelineLayout(
                 picture.lanes(), picture.axis.ticks(), MARGIN, WIDTH - MARGIN + GAP, AltText.of(picture.timeline));
@@ -98,7 +98,7 @@ public final class QuorumPicture {
         for (var at = 0; at < legend.size(); at++) {
             var left = MARGIN + at % ACROSS * ((WIDTH - 2 * MARGIN) / ACROSS);
             var top = bottom + AXIS + 10 + at / ACROSS * LEGEND;
-            canvas.drawRoundedBox(left, top, 48, text.height(), legend.get(at).paint());
+            canvas.drawRoundedBox(left, top, 48, text.height(), legend.get(at).fillStyle());
             canvas.drawText(left + 58, top, legend.get(at).label(), text, INK);
         }
         return canvas;
@@ -168,7 +168,7 @@ public final class QuorumPicture {
                 == 1;
         return buildLane(isAlone ? host : place, (from, to, point) -> {
             var memberState = point.stateAt(place);
-            return new Segment(from, to, memberState.paint(), List.of(memberState.label()));
+            return new Segment(from, to, memberState.fillStyle(), List.of(memberState.label()));
         });
     }
 

@@ -156,8 +156,9 @@ public sealed interface CertificateCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return checkOnHost(seen, host, found -> {
-                var port =
-                        ports.stream().filter(one -> !found.showsItsFile(one)).findFirst();
+                var port = ports.stream()
+                        .filter(one -> !found.servesCurrentFile(one))
+                        .findFirst();
                 if (port.isEmpty()) {
                     return Verdict.holds(words());
                 }

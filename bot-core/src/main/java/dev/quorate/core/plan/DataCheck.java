@@ -51,7 +51,7 @@ public sealed interface DataCheck extends Check {
                             + " stopped there, and ask " + BotCommand.recover(host));
                 case Copies.Unsure _ ->
                     Verdict.not("I can no longer tell whether the cluster has the last write of " + host);
-                case Copies.Unread _ -> VerdictFactory.unreadRevision(host);
+                case Copies.Unread _ -> VerdictFactory.reportUnreadRevision(host);
             };
         }
     }
@@ -82,12 +82,12 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             var own = storedCopyOn(seen, host);
             if (own.isEmpty()) {
-                return VerdictFactory.unreadRevision(host);
+                return VerdictFactory.reportUnreadRevision(host);
             }
             for (var other : others) {
                 var found = storedCopyOn(seen, other);
                 if (found.isEmpty() && !isDamaged(seen, other)) {
-                    return VerdictFactory.unreadRevision(other);
+                    return VerdictFactory.reportUnreadRevision(other);
                 }
                 if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {
                     return Verdict.never(other + " holds more than " + host + ": "
@@ -120,7 +120,8 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             for (var other : others) {
                 if (logEndOn(seen, host).isEmpty() || logEndOn(seen, other).isEmpty()) {
-                    return VerdictFactory.unreadRevision(logEndOn(seen, host).isEmpty() ? host : other);
+                    return VerdictFactory.reportUnreadRevision(
+                            logEndOn(seen, host).isEmpty() ? host : other);
                 }
                 if (storedCopyOn(seen, other)
                         .orElseThrow()
@@ -155,7 +156,7 @@ public sealed interface DataCheck extends Check {
                     .map(end -> end.uncommitted() == 0
                             ? Verdict.holds(words() + ", index " + end.index())
                             : Verdict.not("the log ends at " + end.index() + " and is committed up to " + end.commit()))
-                    .orElseGet(() -> VerdictFactory.unreadRevision(host));
+                    .orElseGet(() -> VerdictFactory.reportUnreadRevision(host));
         }
     }
 

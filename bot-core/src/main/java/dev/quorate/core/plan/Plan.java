@@ -162,9 +162,7 @@ public record Plan(
 
     /// Returns the hosts on which a restore founds the new cluster. Empty for any other plan.
     public List<Address> founders() {
-        return actionsOfType(Action.RestoreData.class)
-                .map(Action.RestoreData::host)
-                .toList();
+        return actions(Action.RestoreData.class).map(Action.RestoreData::host).toList();
     }
 
     /// Returns the hosts that a restore stops and empties, and leaves to a later `add member`.
@@ -184,7 +182,7 @@ public record Plan(
     }
 
     /// Returns the actions of one kind in the order of the steps, for texts that quote their parameters.
-    public <T extends Action> Stream<T> actionsOfType(Class<T> kind) {
+    public <T extends Action> Stream<T> actions(Class<T> kind) {
         return steps.stream().flatMap(step -> step.action().as(kind).stream());
     }
 
@@ -266,7 +264,7 @@ public record Plan(
     }
 
     public boolean hasDependentsOn(Address host) {
-        return actionsOfType(Action.StartDependents.class)
+        return actions(Action.StartDependents.class)
                 .anyMatch(start -> start.host().equals(host));
     }
 

@@ -43,7 +43,7 @@ public record PlannedStarts(Plan plan) {
                 }
             });
         }
-        var snapshot = plan.actionsOfType(Action.SendSnapshot.class)
+        var snapshot = plan.actions(Action.SendSnapshot.class)
                 .map(Action.SendSnapshot::fileName)
                 .findFirst();
         return buildRequest(

@@ -62,19 +62,19 @@ public sealed interface RecoveryCheck extends Check {
                 case Copies.Further _, Copies.Apart _ -> Verdict.holds(copies.words(host));
                 case Copies.Covered _, Copies.Ruined _, Copies.Unsure _ ->
                     Verdict.never(host + " no longer shows data that the cluster lacks: " + copies.words(host));
-                case Copies.Unread _ -> VerdictFactory.unreadRevision(host);
+                case Copies.Unread _ -> VerdictFactory.reportUnreadRevision(host);
             };
         }
 
         private Verdict compareByFiles(ClusterState seen) {
             var own = findFullyReadData(seen, host);
             if (own.isEmpty()) {
-                return VerdictFactory.unreadRevision(host);
+                return VerdictFactory.reportUnreadRevision(host);
             }
             for (var other : others) {
                 var found = findFullyReadData(seen, other);
                 if (found.isEmpty()) {
-                    return VerdictFactory.unreadRevision(other);
+                    return VerdictFactory.reportUnreadRevision(other);
                 }
                 if (haveSameEnd(own.get(), found.get())) {
                     return Verdict.never(other + " has the same data as " + host + " now");

@@ -41,7 +41,7 @@ public final class Trial {
         starts = needsOfType(Need.Startable.class).toList();
         var newcomers = needsOfType(Need.Newcomer.class).map(Need.Newcomer::peerUrl);
         var moving = new HashMap<MemberId, Url>();
-        plan.actionsOfType(Action.UpdatePeerUrl.class).forEach(update -> moving.put(update.member(), update.peerUrl()));
+        plan.actions(Action.UpdatePeerUrl.class).forEach(update -> moving.put(update.member(), update.peerUrl()));
         paths = PeerPaths.of(starts, newcomers.collect(Collectors.toSet()), moving, seen);
     }
 

@@ -50,7 +50,7 @@ final class VerdictFactory {
         return condition ? Verdict.holds(state) : Verdict.not(state);
     }
 
-    static Verdict unreadRevision(Address host) {
+    static Verdict reportUnreadRevision(Address host) {
         return Verdict.not("I cannot read the revision of the data on " + host + " right now");
     }
 

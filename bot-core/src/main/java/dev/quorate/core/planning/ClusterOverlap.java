@@ -23,7 +23,7 @@ public sealed interface ClusterOverlap {
     /// `why` is one clause.
     record Same(String why) implements ClusterOverlap {}
 
-    record Apart() implements ClusterOverlap {}
+    record Distinct() implements ClusterOverlap {}
 
     /// Nothing that can be seen tells them apart, and nothing proves that they are one.
     record Unsure() implements ClusterOverlap {}
@@ -38,23 +38,23 @@ public sealed interface ClusterOverlap {
     /// Decides by machines, endpoints and ids, whenever the observations were taken.
     static ClusterOverlap compare(Entry one, Entry other) {
         if (areDisjoint(answeringIds(one.seen()), answeringIds(other.seen()))) {
-            return new Apart();
+            return new Distinct();
         }
         return findSharedEtcd(one.seen(), other.seen())
-                .or(() -> hasClonedHosts(one.seen(), other.seen()) ? Optional.of(new Apart()) : Optional.empty())
+                .or(() -> hasClonedHosts(one.seen(), other.seen()) ? Optional.of(new Distinct()) : Optional.empty())
                 .or(() -> one.sockets().stream()
                         .filter(other.sockets()::contains)
                         .sorted()
                         .findFirst()
                         .map(socket -> new Same("both have the endpoint " + socket)))
-                .orElseGet(() -> shareNoId(one.seen(), other.seen()) ? new Apart() : new Unsure());
+                .orElseGet(() -> shareNoId(one.seen(), other.seen()) ? new Distinct() : new Unsure());
     }
 
     private static Optional<ClusterOverlap> findSharedEtcd(ClusterState one, ClusterState other) {
         return reachedHosts(one)
                 .filter(host -> hostsMember(one, host))
                 .flatMap(host -> reachedHosts(other)
-                        .filter(its -> hostsMember(other, its) && isOneEtcd(host, its))
+                        .filter(its -> hostsMember(other, its) && isSameEtcd(host, its))
                         .<ClusterOverlap>map(_ -> new Same("both have the etcd on " + host.address())))
                 .findFirst();
     }
@@ -72,8 +72,8 @@ public sealed interface ClusterOverlap {
     }
 
     /// Two etcds on one machine differ in their unit or their data directory. A masked unit shows no directory.
-    private static boolean isOneEtcd(HostView.Reached one, HostView.Reached other) {
-        return isOneMachine(one, other)
+    private static boolean isSameEtcd(HostView.Reached one, HostView.Reached other) {
+        return isSameMachine(one, other)
                 && one.unit().isPresent()
                 && one.unit().map(HostView.UnitFacts::name).equals(other.unit().map(HostView.UnitFacts::name))
                 && (dataPath(one).isEmpty()
@@ -85,7 +85,7 @@ public sealed interface ClusterOverlap {
     private static boolean hasClonedHosts(ClusterState one, ClusterState other) {
         return reachedHosts(one)
                 .anyMatch(host -> reachedHosts(other)
-                        .filter(its -> !isOneMachine(host, its))
+                        .filter(its -> !isSameMachine(host, its))
                         .anyMatch(its -> host.address().equals(its.address())
                                 || (host.wal().isPresent() && host.wal().equals(its.wal()))));
     }
@@ -108,7 +108,7 @@ public sealed interface ClusterOverlap {
         return List.of(health.term(), health.leader());
     }
 
-    private static boolean isOneMachine(HostView.Reached one, HostView.Reached other) {
+    private static boolean isSameMachine(HostView.Reached one, HostView.Reached other) {
         return MachineIdentity.of(one.facts()).equals(MachineIdentity.of(other.facts()));
     }
 

@@ -41,7 +41,7 @@ public record OverlapFinder(Clock clock) {
         var overlap = ClusterOverlap.compare(first, second);
         return overlap instanceof ClusterOverlap.Unsure
                         && ClusterOverlap.haveDiverged(first.seen(), second.seen(), observer.observe(one, Purpose.POLL))
-                ? new ClusterOverlap.Apart()
+                ? new ClusterOverlap.Distinct()
                 : overlap;
     }
 
@@ -56,7 +56,7 @@ public record OverlapFinder(Clock clock) {
             all.subList(0, first.size() - 1).stream()
                     .map(earlier -> new Pair(
                             earlier.name(), later.name(), ClusterOverlap.compare(earlier.entry(), later.entry())))
-                    .filter(pair -> !(pair.overlap() instanceof ClusterOverlap.Apart))
+                    .filter(pair -> !(pair.overlap() instanceof ClusterOverlap.Distinct))
                     .forEach(pairs::add);
         }
         var serving = all.stream()

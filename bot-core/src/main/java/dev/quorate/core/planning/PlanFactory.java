@@ -26,20 +26,20 @@ public record PlanFactory(List<Runbook> runbooks) {
     }
 
     /// Returns a planner for advice that reads nothing. The watch uses it, so that no read delays a call.
-    public Planner forAdviceWithoutReads(Inventory cluster) {
+    public Planner plannerWithoutReads(Inventory cluster) {
         return new AdvicePlanner(runbooks, cluster, Optional.empty());
     }
 
     /// Returns a planner for the advice in one answer. It reads the facts that a runbook asks for.
-    public Planner forAdvice(ClusterReader cluster, Clock clock, Purpose.Effort effort) {
+    public Planner plannerForAdvice(ClusterReader cluster, Clock clock, Purpose.Effort effort) {
         AdvicePlanner.FactReader reader = (runbook, seen) ->
                 new Observer(clock).observe(cluster, new Purpose.PlanForAdvice(seen, runbook, effort));
         return new AdvicePlanner(runbooks, cluster.inventory(), Optional.of(reader));
     }
 
     /// A question that takes its time for a second sample also takes it for its advice.
-    public Planner forAnswer(ClusterReader cluster, Clock clock, Question question) {
-        return forAdvice(cluster, clock, question.samplesTwice() ? Purpose.Effort.FULL : Purpose.Effort.LIGHT);
+    public Planner plannerForAnswer(ClusterReader cluster, Clock clock, Question question) {
+        return plannerForAdvice(cluster, clock, question.samplesTwice() ? Purpose.Effort.FULL : Purpose.Effort.LIGHT);
     }
 
     static boolean hasNoLogin(HostView host) {

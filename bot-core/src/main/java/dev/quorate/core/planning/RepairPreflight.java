@@ -48,12 +48,12 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
     public sealed interface Result {}
 
     /// A distribution repairs this cluster with its own tools.
-    public record Managed(Distribution manager) implements Result {}
+    public record ManagedElsewhere(Distribution manager) implements Result {}
 
     public record NoLogin() implements Result {}
 
     /// The bot had too little CPU to see every member and host. The check would take those for dead.
-    public record TooSlow() implements Result {}
+    public record BotTooSlow() implements Result {}
 
     /// There is no member list to suppose anything about.
     public record NoQuorum() implements Result {}
@@ -63,14 +63,14 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
 
     /// `cases` has no replacement in a cluster that cannot lose a voter, and no restore for etcd 2. While a voter is
     /// down, no other would be replaced, and nothing would be recovered from it.
-    public record Checked(ClusterHealth.Clear health, List<Case> cases) implements Result {
+    public record Checked(ClusterHealth.Clear health, List<ScenarioResult> cases) implements Result {
         public Checked {
             cases = List.copyOf(cases);
         }
     }
 
     /// `host` is the one that is replaced or that survives; a restore has none.
-    public record Case(Repair repair, Optional<String> host, Readiness readiness) {}
+    public record ScenarioResult(Repair repair, Optional<String> host, Readiness readiness) {}
 
     private record Scenario(Repair repair, Optional<Member> member, ClusterState state) {}
 
@@ -80,13 +80,13 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         var seen = lineage.map(observed::with).orElse(observed);
         var manager = PlanFactory.findManager(cluster.inventory(), seen);
         if (manager.isPresent()) {
-            return new Managed(manager.get());
+            return new ManagedElsewhere(manager.get());
         }
         if (seen.hosts().stream().anyMatch(PlanFactory::hasNoLogin)) {
             return new NoLogin();
         }
         if (SlowBotDetector.missedAnyAnswer(seen)) {
-            return new TooSlow();
+            return new BotTooSlow();
         }
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return new NoQuorum();
@@ -115,7 +115,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         return all;
     }
 
-    private List<Case> checkScenarios(ClusterPorts cluster, List<Scenario> all) throws InterruptedException {
+    private List<ScenarioResult> checkScenarios(ClusterPorts cluster, List<Scenario> all) throws InterruptedException {
         var tools = new RestoreToolSelector(cluster.hosts());
         var planned = new ArrayList<Planned>();
         for (var one : all) {
@@ -131,14 +131,15 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         var results = new PreflightRunner(cluster.etcd(), cluster.hosts())
                 .check(checks)
                 .iterator();
-        var cases = new ArrayList<Case>();
+        var cases = new ArrayList<ScenarioResult>();
         for (var at = 0; at < all.size(); at++) {
             var readiness = switch (planned.get(at)) {
                 case Plan _ -> results.next();
                 case Refusal(_, var why, var remedy) ->
                     new Readiness(List.of(new Readiness.Obstacle(why, remedy.inOneLine())), List.of(), List.of());
             };
-            cases.add(new Case(all.get(at).repair(), all.get(at).member().map(Member::where), readiness));
+            cases.add(new ScenarioResult(
+                    all.get(at).repair(), all.get(at).member().map(Member::where), readiness));
         }
         return cases;
     }

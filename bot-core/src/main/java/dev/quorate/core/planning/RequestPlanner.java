@@ -39,7 +39,7 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
                 withPast);
         if (planned instanceof Plan plan) {
             var readiness = new PreflightRunner(cluster.etcd(), cluster.hosts()).check(plan, 1, seen);
-            var planner = planning.forAdviceWithoutReads(cluster.inventory());
+            var planner = planning.plannerWithoutReads(cluster.inventory());
             var explained = new PlanCauseAnnotator(runbook, complete, planner).annotate(plan);
             planned = readiness.decide(new RestoreTestRemark(seen).addTo(explained));
         }

@@ -59,7 +59,7 @@ public interface ChatPort {
 
     /// A chat that people watch live. It shows notices immediately and in full, and they end with the process.
     interface Live extends ChatPort {
-        void tell(Place place, Notice notice);
+        void showNotice(Place place, Notice notice);
 
         @Override
         default boolean showsWholePlan(RunId run) {
@@ -107,8 +107,8 @@ public interface ChatPort {
         }
 
         @Override
-        public void tell(Place place, Notice notice) {
-            here.tell(place, notice);
+        public void showNotice(Place place, Notice notice) {
+            here.showNotice(place, notice);
         }
     }
 

@@ -34,7 +34,7 @@ public interface EtcdReader {
     /// Returns the hash of this member's data up to a revision. It changes nothing, but the member applies no entries
     /// meanwhile: a fifth of a second per gigabyte in memory, longer from a slow disk. An etcd 2 member hashes its
     /// current data.
-    DataHash hash(Url endpoint, long revision, Duration deadline);
+    DataHash readHash(Url endpoint, long revision, Duration deadline);
 
     /// Checks whether the member at this endpoint has exactly this change in its history. Changes nothing, never
     /// throws because of the endpoint, and returns within the deadline.
@@ -53,7 +53,7 @@ public interface EtcdReader {
     Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline);
 
     /// The snapshots of this cluster in the state directory that were complete and verified, the newest first.
-    List<Snapshot> snapshots();
+    List<Snapshot> listSnapshots();
 
     /// Reads one of those files through, and returns whether it still has the checksum that it was saved with.
     boolean isIntact(Snapshot snapshot);

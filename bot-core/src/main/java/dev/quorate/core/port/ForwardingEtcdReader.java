@@ -35,8 +35,8 @@ public interface ForwardingEtcdReader extends EtcdReader {
     }
 
     @Override
-    default DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return etcd().hash(endpoint, revision, deadline);
+    default DataHash readHash(Url endpoint, long revision, Duration deadline) {
+        return etcd().readHash(endpoint, revision, deadline);
     }
 
     @Override
@@ -60,8 +60,8 @@ public interface ForwardingEtcdReader extends EtcdReader {
     }
 
     @Override
-    default List<Snapshot> snapshots() {
-        return etcd().snapshots();
+    default List<Snapshot> listSnapshots() {
+        return etcd().listSnapshots();
     }
 
     @Override

@@ -43,23 +43,23 @@ public interface ForwardingHostReader extends HostReader {
     }
 
     @Override
-    default WalResult readLog(Address host, String dataDirectory, Duration deadline) {
-        return hosts().readLog(host, dataDirectory, deadline);
+    default WalResult readWal(Address host, String dataDirectory, Duration deadline) {
+        return hosts().readWal(host, dataDirectory, deadline);
     }
 
     @Override
-    default WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
-        return hosts().readLogInUse(host, dataDirectory, deadline);
+    default WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
+        return hosts().readWalInUse(host, dataDirectory, deadline);
     }
 
     @Override
-    default Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
-        return hosts().hasLogged(host, dataDirectory, entry, deadline);
+    default Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return hosts().hasWalEntry(host, dataDirectory, entry, deadline);
     }
 
     @Override
-    default Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
-        return hosts().readSetAside(host, directory, deadline);
+    default Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
+        return hosts().readSetAsideDatabase(host, directory, deadline);
     }
 
     @Override

@@ -40,18 +40,18 @@ public interface HostReader {
 
     /// Reads where the log in this data directory ends. Returns NotRead if a process is running the member.
     /// Changes nothing, never throws because of the host, and returns within the deadline.
-    WalResult readLog(Address host, String dataDirectory, Duration deadline);
+    WalResult readWal(Address host, String dataDirectory, Duration deadline);
 
-    /// Like `readLog`, for a log that a process may be writing, such as that of a running but unresponsive member.
+    /// Like `readWal`, for a log that a process may be writing, such as that of a running but unresponsive member.
     /// Entries that are just being written may be missing.
-    WalResult readLogInUse(Address host, String dataDirectory, Duration deadline);
+    WalResult readWalInUse(Address host, String dataDirectory, Duration deadline);
 
     /// Checks whether the log in this data directory, which may be in use, has committed this very entry. UNKNOWN if
     /// it cannot be read or does not cover that index.
-    Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline);
+    Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline);
 
     /// Reads the database in a `member` directory that was set aside. Returns empty if it cannot be read.
-    Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline);
+    Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline);
 
     /// Has the host read a member's database into its page cache. Changes nothing; a failure only costs time
     /// later.

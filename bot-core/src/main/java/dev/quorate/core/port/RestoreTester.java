@@ -34,12 +34,12 @@ public interface RestoreTester {
     sealed interface Result {}
 
     /// `keys` is empty under a CORRUPT alarm, because etcd serves none then.
-    record Served(Version version, long revision, OptionalLong keys, Optional<DataHash.Hashed> hash)
+    record Restored(Version version, long revision, OptionalLong keys, Optional<DataHash.Hashed> hash)
             implements Result {}
 
     /// etcd runs here, but not from this snapshot. `why` is a clause.
     record Rejected(String why) implements Result {}
 
     /// This machine has no etcd that fits the snapshot. `why` is a clause.
-    record NoProgram(String why) implements Result {}
+    record NoEtcdBinary(String why) implements Result {}
 }

@@ -44,12 +44,12 @@ public interface SnapshotFolder {
     boolean importFile(String fileName, Instant now) throws IOException;
 
     /// Empty if there is none, or if it cannot be read.
-    Set<String> readMemo(Memo memo);
+    Set<String> readStateFile(StateFile stateFile);
 
-    void writeMemo(Memo memo, Set<String> lines) throws IOException;
+    void writeStateFile(StateFile stateFile, Set<String> lines) throws IOException;
 
     /// What is kept here, so that a restart does not repeat it.
-    enum Memo {
+    enum StateFile {
         /// What people have been told is wrong.
         TOLD(".told"),
         /// The snapshots whose restore test is under way, ran out of memory, or ended with the bot.
@@ -57,7 +57,7 @@ public interface SnapshotFolder {
 
         private final String fileName;
 
-        Memo(String fileName) {
+        StateFile(String fileName) {
             this.fileName = fileName;
         }
 

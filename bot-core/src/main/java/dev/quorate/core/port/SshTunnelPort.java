@@ -27,10 +27,10 @@ public interface SshTunnelPort extends AutoCloseable {
     void close();
 
     /// The tunnel is closed. Nothing was sent, and nothing is known about the member.
-    final class Closed extends IOException {
+    final class TunnelClosed extends IOException {
         private static final long serialVersionUID = 1;
 
-        public Closed(String clause) {
+        public TunnelClosed(String clause) {
             super(clause);
         }
 

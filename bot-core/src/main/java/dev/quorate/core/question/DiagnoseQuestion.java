@@ -79,7 +79,7 @@ public record DiagnoseQuestion() implements Question {
         host.filter(named -> all.stream().noneMatch(finding -> finding.matters() && finding.isOn(named)))
                 .ifPresent(named -> rows.add(Report.Row.text("I found nothing wrong on " + named + " itself.")));
         rows.addAll(explainFindings(shown, seen));
-        var measures = isUndecided(seen, all);
+        var measures = needsSecondSample(seen, all);
         if (measures) {
             rows.add(Report.Row.text("I measure disks, network and load for a few more seconds."));
         }
@@ -103,14 +103,14 @@ public record DiagnoseQuestion() implements Question {
         if (fresh.isEmpty()) {
             var row = Report.Row.text("The measurement of " + second.name() + " shows nothing new.");
             var report = Report.of(List.of(row)).judging(Findings.areHealthy(second, all));
-            return Optional.of(report.about(all)).filter(_ -> isUndecided(first, before));
+            return Optional.of(report.about(all)).filter(_ -> needsSecondSample(first, before));
         }
         return Optional.of(
                 reportOn(second, all, new Advice(fresh, advice.first().filter(fresh::contains))));
     }
 
     /// Whether the first observation leaves the question open, and there is somebody to measure.
-    private static boolean isUndecided(ClusterState seen, List<Finding> findings) {
+    private static boolean needsSecondSample(ClusterState seen, List<Finding> findings) {
         return !seen.answered().isEmpty()
                 && findings.stream()
                         .noneMatch(finding -> Findings.affectsHealth(finding) && finding.layer() != Layer.UNKNOWN);

@@ -26,8 +26,9 @@ public final class HostFinder {
                         || member.name().equalsIgnoreCase(word)
                         || id.equals(Optional.of(member.id())))
                 .map(member -> new Address(member.where()));
-        var onHosts =
-                seen.hosts().stream().filter(host -> isCalled(host, word, id)).map(HostView::address);
+        var onHosts = seen.hosts().stream()
+                .filter(host -> hasNameOrId(host, word, id))
+                .map(HostView::address);
         var byAddress = knownHosts(seen).filter(host -> host.value().equalsIgnoreCase(word));
         var byEndpoint = seen.endpoints().stream()
                 .map(EndpointView::endpoint)
@@ -38,7 +39,7 @@ public final class HostFinder {
                 .findFirst();
     }
 
-    private static boolean isCalled(HostView host, String word, Optional<MemberId> id) {
+    private static boolean hasNameOrId(HostView host, String word, Optional<MemberId> id) {
         var names =
                 Stream.of(host.seen().map(HostView.Facts::hostName), host.unit().map(HostView.UnitFacts::memberName));
         var wal = host.wal();

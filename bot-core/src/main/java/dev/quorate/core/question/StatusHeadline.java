@@ -24,7 +24,8 @@ public final class StatusHeadline {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear -> seen.name() + of(seen, clear, findings);
             case ClusterHealth.NoQuorum _
-            when Findings.isPaused(seen, findings) -> seen.name() + " is being defragmented: reads and writes wait.";
+            when Findings.isPausedByDefrag(seen, findings) ->
+                seen.name() + " is being defragmented: reads and writes wait.";
             case ClusterHealth.NoQuorum _, ClusterHealth.Blind _
             when cannotSee(seen, findings) -> "I cannot see " + seen.name() + ". It may be healthy.";
             case ClusterHealth.NoQuorum _ -> seen.name() + " is without quorum: reads and writes fail.";

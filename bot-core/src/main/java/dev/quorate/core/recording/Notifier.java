@@ -265,7 +265,7 @@ public final class Notifier {
 
     private static void showLive(ChatPort.Live chat, Place place, Notice notice) {
         try {
-            chat.tell(place, notice);
+            chat.showNotice(place, notice);
         } catch (RuntimeException e) {
             LOG.error("{} did not take a notice for {}", place.chat(), place.room(), e);
         }

@@ -64,7 +64,7 @@ record PastRun(
         var run = RunProgress.of(entries);
         var plan = run.plan();
         var kind = classify(plan);
-        var suffixes = plan.actionsOfType(Action.SetAside.class).map(Action.SetAside::suffix);
+        var suffixes = plan.actions(Action.SetAside.class).map(Action.SetAside::suffix);
         return new PastRun(
                 findSnapshotUses(run, kind),
                 kind,
@@ -86,7 +86,7 @@ record PastRun(
     /// removes a learner cleans up after an unfinished one, and leaves open what becomes of the host.
     private static List<Address> affectedHosts(RunProgress run) {
         var plan = run.plan();
-        var removed = plan.actionsOfType(Action.RemoveMember.class)
+        var removed = plan.actions(Action.RemoveMember.class)
                 .filter(_ -> run.state() == RunState.DONE)
                 .flatMap(removal ->
                         plan.start().seats().stream().filter(seat -> seat.id().equals(removal.member())))
@@ -159,7 +159,7 @@ record PastRun(
     }
 
     private static Optional<ClusterId> findReplacedId(Plan plan) {
-        return plan.actionsOfType(Action.RestoreData.class)
+        return plan.actions(Action.RestoreData.class)
                 .findFirst()
                 .flatMap(made -> Lineage.replacedWith(made.token()))
                 .or(() -> plan.steps().stream()
@@ -186,10 +186,10 @@ record PastRun(
                         ? Provenance.Purpose.REQUESTED
                         : Provenance.Purpose.BEFORE_REPAIR;
         return new RecordedSnapshotUses(
-                plan.actionsOfType(Action.SaveSnapshot.class)
+                plan.actions(Action.SaveSnapshot.class)
                         .filter(_ -> run.begun() > 0)
                         .collect(Collectors.toMap(Action.SaveSnapshot::fileName, _ -> purpose, (first, _) -> first)),
-                plan.actionsOfType(Action.SendSnapshot.class)
+                plan.actions(Action.SendSnapshot.class)
                         .map(Action.SendSnapshot::fileName)
                         .map(path -> path.substring(path.lastIndexOf('/') + 1))
                         .findFirst());

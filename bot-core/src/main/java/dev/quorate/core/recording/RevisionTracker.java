@@ -17,7 +17,7 @@ public record RevisionTracker(RevisionStore store, LineageReader lineages) {
     public ClusterState addPast(ClusterState seen, Inventory cluster) {
         var runs = lineages.readPastRuns(seen.name());
         var recorded = LineageReader.derive(runs, cluster.id());
-        var before = findValidMark(store.last(seen.name()), runs, recorded);
+        var before = findValidHighMark(store.last(seen.name()), runs, recorded);
         var lineage = before.map(recorded::with).orElse(recorded);
         var withHighest = store.highest(seen.name()).map(lineage::with).orElse(lineage);
         return seen.with(before).with(withHighest.withFoundersIn(seen));
@@ -48,7 +48,8 @@ public record RevisionTracker(RevisionStore store, LineageReader lineages) {
 
     /// After a recovery or a restore, earlier high marks are void. A restore sets one itself: it has proven its id
     /// and its revision.
-    private static Optional<Sighting> findValidMark(Optional<Sighting> stored, List<PastRun> runs, Lineage lineage) {
+    private static Optional<Sighting> findValidHighMark(
+            Optional<Sighting> stored, List<PastRun> runs, Lineage lineage) {
         var latest = runs.reversed().stream().filter(PastRun::replacesHistory).findFirst();
         return stored.filter(then -> latest.filter(run -> invalidatesMark(run, then, lineage))
                         .isEmpty())

@@ -134,7 +134,7 @@ public final class RunRecorder {
         audit.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event(), end -> {
             var notices = endpointChooser.createNotices(entry.event(), after, end);
             var before = open.getOrDefault(entry.run(), after);
-            notified.addAll(ThreadNoticeFilter.abridge(entry.event(), before, after, end, notices));
+            notified.addAll(ThreadNoticeFilter.abridgeForTerminal(entry.event(), before, after, end, notices));
             attested.addAll(checkpoints.createNotices(after, end));
             var outgoing = new ArrayList<Outbox.Outgoing>();
             for (var place : after.places()) {

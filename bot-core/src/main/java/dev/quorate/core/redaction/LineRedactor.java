@@ -16,20 +16,20 @@ public final class LineRedactor {
 
     /// Returns the next line, redacted and escaped.
     public String redactNext(String line) {
-        var seen = InvisibleText.strip(line);
+        var seen = InvisibleCharStripper.strip(line);
         if (inside > 0) {
-            inside = PrivateKeyBlocks.leavesKeyOpen(seen)
+            inside = PrivateKeyMatcher.leavesKeyOpen(seen)
                     ? 1
-                    : PrivateKeyBlocks.endsKey(seen) || inside == LONGEST ? 0 : inside + 1;
+                    : PrivateKeyMatcher.endsKey(seen) || inside == LONGEST ? 0 : inside + 1;
             return redaction.markerFor("key", seen.strip());
         }
-        inside = PrivateKeyBlocks.leavesKeyOpen(seen) ? 1 : 0;
+        inside = PrivateKeyMatcher.leavesKeyOpen(seen) ? 1 : 0;
         return isKeyBody(seen) ? redaction.markerFor("key", seen.strip()) : redaction.redactLine(line);
     }
 
     private boolean isKeyBody(String line) {
         var part = line.strip();
-        wasBody = PrivateKeyBlocks.isKeyBody(part) || (wasBody && PrivateKeyBlocks.isBase64Only(part));
+        wasBody = PrivateKeyMatcher.isKeyBody(part) || (wasBody && PrivateKeyMatcher.isBase64Only(part));
         return wasBody;
     }
 }

@@ -99,7 +99,7 @@ public final class Redactor {
 
     /// Also finds secrets that are interrupted by color codes or invisible characters.
     private String redactIgnoringAnsi(String text) {
-        var seen = InvisibleText.strip(text);
+        var seen = InvisibleCharStripper.strip(text);
         var safe = redact(seen);
         return safe.equals(seen) ? redact(text) : safe;
     }

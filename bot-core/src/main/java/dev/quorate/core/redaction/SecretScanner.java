@@ -17,19 +17,19 @@ final class SecretScanner {
 
     /// Classes with a more specific name come first.
     private static final List<Rule> NAMED = List.of(
-            new Rule("-", false, PrivateKeyBlocks::matchArmored),
-            new Rule("P", true, PrivateKeyBlocks::matchPutty),
-            new Rule("e", true, TokenPatterns::matchJwt),
-            new Rule("xX", true, TokenPatterns::matchSlack),
-            new Rule("A", true, TokenPatterns::matchAws),
-            new Rule("MNO", true, TokenPatterns::matchDiscord),
-            new Rule(":", false, UrlSecrets::matchUserInfo),
-            new Rule("/", false, UrlSecrets::matchPath),
-            new Rule("dD", true, UrlSecrets::matchDiscovery),
-            new Rule("bB", true, NamedSecrets::matchAuthHeader),
-            new Rule(WORD, true, NamedSecrets::matchAssignment),
-            new Rule(".", false, NamedSecrets::matchAssignment),
-            new Rule(DIGITS + UPPER + LOWER, true, Base64Secrets::match));
+            new Rule("-", false, PrivateKeyMatcher::matchArmored),
+            new Rule("P", true, PrivateKeyMatcher::matchPutty),
+            new Rule("e", true, TokenMatcher::matchJwt),
+            new Rule("xX", true, TokenMatcher::matchSlack),
+            new Rule("A", true, TokenMatcher::matchAws),
+            new Rule("MNO", true, TokenMatcher::matchDiscord),
+            new Rule(":", false, UrlSecretMatcher::matchUserInfo),
+            new Rule("/", false, UrlSecretMatcher::matchPath),
+            new Rule("dD", true, UrlSecretMatcher::matchDiscovery),
+            new Rule("bB", true, NamedSecretMatcher::matchAuthHeader),
+            new Rule(WORD, true, NamedSecretMatcher::matchAssignment),
+            new Rule(".", false, NamedSecretMatcher::matchAssignment),
+            new Rule(DIGITS + UPPER + LOWER, true, Base64SecretMatcher::match));
 
     private final SecretPattern[][] atWords;
     private final SecretPattern[][] anywhere;
@@ -45,8 +45,8 @@ final class SecretScanner {
 
     static SecretScanner withEntropy() {
         var rules = new ArrayList<>(NAMED);
-        rules.add(new Rule(WORD, true, HighEntropySecrets::match));
-        rules.add(new Rule("+/", false, HighEntropySecrets::match));
+        rules.add(new Rule(WORD, true, HighEntropyMatcher::match));
+        rules.add(new Rule("+/", false, HighEntropyMatcher::match));
         return new SecretScanner(rules);
     }
 

@@ -21,7 +21,7 @@ public final class MemoryAuditRecord implements AuditRecord {
 
     private final MemoryOutbox outbox = new MemoryOutbox();
     private final MemoryInbox inbox = new MemoryInbox();
-    private final MemorySightings sightings = new MemorySightings();
+    private final MemoryRevisionStore sightings = new MemoryRevisionStore();
     private final MemoryIncidentRecord incidents = new MemoryIncidentRecord();
 
     /// Returns a store with an outbox and an inbox of its own.

@@ -75,7 +75,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     /// etcd dies and its data is gone; systemd restarts it in vain.
     public synchronized void wipe(int number) {
         world.host(number).wipeData();
-        world.settle();
+        world.runUntilStable();
         databases.finishPendingWork();
     }
 
@@ -86,7 +86,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized DataHash hash(Url endpoint, long revision, Duration deadline) {
+    public synchronized DataHash readHash(Url endpoint, long revision, Duration deadline) {
         advance();
         return etcd.hash(endpoint, revision, deadline);
     }
@@ -114,7 +114,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized List<Snapshot> snapshots() {
+    public synchronized List<Snapshot> listSnapshots() {
         return etcd.snapshots();
     }
 
@@ -125,27 +125,27 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
-        var outcome = act(action, deadline);
+    public synchronized ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        var outcome = execute(action, deadline);
         return outcome instanceof CallOutcome.Done
                 ? new ActionResult(outcome, Optional.of(observe(action.host(), Optional.of(focus), deadline)))
                 : ActionResult.withoutView(outcome);
     }
 
     @Override
-    public synchronized CallOutcome act(Action.OnHost action, Duration deadline) {
+    public synchronized CallOutcome execute(Action.OnHost action, Duration deadline) {
         advance();
         return hosts.act(action, made -> deliverAction(made, deadline));
     }
 
     @Override
-    public synchronized WalResult readLog(Address address, String dataDirectory, Duration deadline) {
+    public synchronized WalResult readWal(Address address, String dataDirectory, Duration deadline) {
         advance();
         return hosts.readLog(address, host -> host.readLog(dataDirectory, databases.fileBytes(address)));
     }
 
     @Override
-    public synchronized WalResult readLogInUse(Address address, String dataDirectory, Duration deadline) {
+    public synchronized WalResult readWalInUse(Address address, String dataDirectory, Duration deadline) {
         advance();
         return hosts.readLog(address, host -> host.readLogInUse(dataDirectory, databases.fileBytes(address)));
     }
@@ -156,7 +156,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+    public synchronized Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         return hosts.readSetAside(host, directory);
     }
 
@@ -192,7 +192,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+    public synchronized Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
         return hosts.hasLogged(host, entry);
     }
 

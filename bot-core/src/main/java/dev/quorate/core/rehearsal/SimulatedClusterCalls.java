@@ -137,7 +137,7 @@ record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duratio
     private CallOutcome proposeChange(Change change, String words) {
         world.acts.add(change.toString());
         var isCommitted = world.raft.propose(change, via);
-        world.settle();
+        world.runUntilStable();
         return isCommitted ? new CallOutcome.Done(List.of(words)) : noAnswer();
     }
 

@@ -117,7 +117,7 @@ class SimulatedDatabaseFiles {
     }
 
     /// What a write does on each member that applies it.
-    void raiseIfFull() {
+    void raiseNoSpaceIfFull() {
         world.hosts.stream()
                 .flatMap(host -> host.process.stream())
                 .filter(member -> fileBytes(member.host.address) >= quotaOf(member))

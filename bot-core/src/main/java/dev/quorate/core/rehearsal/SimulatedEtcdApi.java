@@ -141,7 +141,7 @@ final class SimulatedEtcdApi {
             case EtcdCall.Compact(var revision) -> databases.compact(via, revision);
             case EtcdCall.Defragment _ -> databases.defragment(via, deadline);
             case EtcdCall.TryWrite _ -> {
-                databases.raiseIfFull();
+                databases.raiseNoSpaceIfFull();
                 yield calls.tryWrite();
             }
         };

@@ -60,7 +60,7 @@ final class SimulatedSshHosts {
         var outcome = new SimulatedSystemd(world, clock.now()).act(host, action);
         if (outcome instanceof CallOutcome.Done) {
             world.acts.add(action.getClass().getSimpleName() + " " + action.host());
-            world.settle();
+            world.runUntilStable();
         }
         return outcome;
     }

@@ -60,7 +60,7 @@ final class SimulationState {
         hosts.subList(0, members).forEach(host -> first.putMember(raft.newMember(host.peerUrl(), false)));
         hosts.subList(0, members).forEach(host -> host.runEtcd(copyFor(host, first)));
         agreed = first;
-        settle();
+        runUntilStable();
     }
 
     /// Returns the data of the member on this host, as a follower of `first`.
@@ -101,7 +101,7 @@ final class SimulationState {
     }
 
     /// Call it after each change. The members elect a leader and apply pending changes, and wanted units start.
-    void settle() {
+    void runUntilStable() {
         raft.electAndReplicate();
         recordState();
         restartFailedUnits();

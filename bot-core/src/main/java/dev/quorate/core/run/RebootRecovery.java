@@ -78,7 +78,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
         if (!absent.isEmpty()) {
             return Optional.of(absent.getFirst().directory() + " is not mounted");
         }
-        if (lastStepLeaving(HostEffect.PROCESS).isPresent() && !isWithoutEtcd()) {
+        if (lastStepWithEffect(HostEffect.PROCESS).isPresent() && !isWithoutEtcd()) {
             return holdsLogOfAMember()
                     ? Optional.empty()
                     : Optional.of("its data directory does not hold the log of its member");
@@ -139,8 +139,8 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     }
 
     private List<RepeatedStep> stepsToRepeat() {
-        var masked = lastStepLeaving(HostEffect.MASK).orElse(0);
-        var started = lastStepLeaving(HostEffect.PROCESS).orElse(0);
+        var masked = lastStepWithEffect(HostEffect.MASK).orElse(0);
+        var started = lastStepWithEffect(HostEffect.PROCESS).orElse(0);
         if (started > masked && started + 1 == run.mark().step() && mayLackItsOverride(started)) {
             return Stream.concat(repeatStepsSince(masked).stream(), Stream.of(repeatStart(started)))
                     .toList();
@@ -213,7 +213,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                 plan().step(masked).after()));
         for (var number = masked + 1; number <= lastDoneStep(); number++) {
             var step = plan().step(number);
-            var stays = lastStepLeaving(HostEffect.DATA).orElse(0) < number && !hasJoined(run, host, seen);
+            var stays = lastStepWithEffect(HostEffect.DATA).orElse(0) < number && !hasJoined(run, host, seen);
             if (hostEffectOf(number) == HostEffect.READY_TO_START || comparesStoredData(number)) {
                 repeats.add(new RepeatedStep(number, step.before(), step.action(), step.after()));
             } else if (hostEffectOf(number) == HostEffect.NO_DATA && stays) {
@@ -254,7 +254,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
         return entry.on(seen) instanceof Verdict.Holds;
     }
 
-    private OptionalInt lastStepLeaving(HostEffect what) {
+    private OptionalInt lastStepWithEffect(HostEffect what) {
         return IntStream.rangeClosed(1, lastDoneStep())
                 .filter(number -> hostEffectOf(number) == what)
                 .max();

@@ -155,16 +155,16 @@ public record RunProgress(
 
     /// Whether the rollback ends at this step, so that it and all before it stay.
     public boolean isRollbackLimit(int step) {
-        return request.plan().step(step).pointOfNoReturn() || (verified >= step && isKeptLoneStart(step));
+        return request.plan().step(step).pointOfNoReturn() || (verified >= step && mayHaveServedAlone(step));
     }
 
     private boolean followsLoneStart() {
-        return mark.step() > 1 && isKeptLoneStart(mark.step() - 1);
+        return mark.step() > 1 && mayHaveServedAlone(mark.step() - 1);
     }
 
     /// A member that may have served alone is never rolled back. The undo of the next step restarts it with its usual
     /// settings instead. Plans of earlier releases have neither this check nor that undo.
-    private boolean isKeptLoneStart(int step) {
+    private boolean mayHaveServedAlone(int step) {
         return request.plan().step(step).after() instanceof RecoveryCheck.MayServe;
     }
 

@@ -126,7 +126,7 @@ final class RunProgressBuilder {
             case RunEvent.NeedsPerson(var why, var offered) -> haltIn(RunState.NEEDS_PERSON, why, offered);
             case RunEvent.StopAsked(var person, var account) -> {
                 stopAsked = true;
-                support = account.isEmpty() || isTouched() ? support : support.withoutPerson(person);
+                support = account.isEmpty() || hasChangedAnything() ? support : support.withoutPerson(person);
             }
             case RunEvent.Stopped(var left) -> haltIn(RunState.STOPPED, left, List.of("resume", "abort"));
             case RunEvent.Skipped _ -> skipUndo();
@@ -150,17 +150,18 @@ final class RunProgressBuilder {
         }
     }
 
-    private boolean isTouched() {
+    private boolean hasChangedAnything() {
         return RunProgress.changesAnything(request.plan(), begun);
     }
 
     /// Before the first change, continuing takes as many people as the approval did, and someone other than the asker
     /// must give the command. Records of older versions have no account here; any command let the run continue.
     private boolean mayContinue(String person, String account) {
-        if (account.isEmpty() || isTouched()) {
+        if (account.isEmpty() || hasChangedAnything()) {
             return true;
         }
-        support = support.withPerson(person, account).withOnward(support.onward() || !person.equals(request.asker()));
+        support = support.withPerson(person, account)
+                .withMayContinue(support.onward() || !person.equals(request.asker()));
         return support.onward()
                 && ApprovalEligibility.hasEnoughPeople(request, support.people().keySet());
     }
@@ -206,12 +207,12 @@ final class RunProgressBuilder {
         last = why;
         choices = offered;
         stopAsked = false;
-        support = support.withOnward(false);
+        support = support.withMayContinue(false);
     }
 
     private void resumeRunning() {
         state = RunState.RUNNING;
-        support = support.withOnward(true);
+        support = support.withMayContinue(true);
         choices = List.of();
         stopAsked = false;
         deferrals = 0;

@@ -3,8 +3,8 @@ package dev.quorate.core.runner;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.run.AbsenceFinder;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.TransientOutageFinder;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class AbsenceWait {
         if (run.mark().isUndo()) {
             return false;
         }
-        var absent = AbsenceFinder.findMissing(run, seen);
+        var absent = TransientOutageFinder.findMissing(run, seen);
         var isNews = named.addAll(absent);
         if (wait.isEmpty() && !absent.isEmpty()) {
             named.retainAll(absent);
@@ -53,7 +53,7 @@ final class AbsenceWait {
 
     /// Whether every observation has missed the quorum for the whole time.
     boolean isQuorumOverdue(RunProgress run, ClusterState seen) {
-        withoutQuorum = AbsenceFinder.findMissing(run, seen).contains(AbsenceFinder.QUORUM)
+        withoutQuorum = TransientOutageFinder.findMissing(run, seen).contains(TransientOutageFinder.QUORUM)
                 ? withoutQuorum.or(() -> Optional.of(new PollTimer(clock, RETURN)))
                 : Optional.empty();
         return withoutQuorum.filter(time -> !time.hasTimeLeft()).isPresent();
@@ -75,6 +75,6 @@ final class AbsenceWait {
         withoutQuorum = Optional.empty();
         wait = wait.filter(time -> time.hasTimeLeft()
                 && !(seen.health() instanceof ClusterHealth.Clear
-                        && AbsenceFinder.findMissing(run, seen).isEmpty()));
+                        && TransientOutageFinder.findMissing(run, seen).isEmpty()));
     }
 }

@@ -24,9 +24,9 @@ import java.util.function.Predicate;
 
 /// Passes actions to the ports, each once. Stops at the first one that does not succeed. It is the only way to a host,
 /// and lets no action that can start etcd through without the gate.
-record ActionExecutor(ClusterPorts cluster, Gate gate) {
+record ActionExecutor(ClusterPorts cluster, StartCheck gate) {
 
-    interface Gate {
+    interface StartCheck {
         /// Returns the verdict that keeps the action from running now, if there is one. `current` is the
         /// observation that the step has just taken, unless something was changed since.
         Optional<StartVerdict> findObjection(Mark mark, Action action, Optional<ClusterState> current)
@@ -88,7 +88,7 @@ record ActionExecutor(ClusterPorts cluster, Gate gate) {
     private void maskIfStopped(Action.Starts start, List<HostFocus> focus, Duration deadline) {
         var view = cluster.hosts().observe(start.host(), findFocus(start.host(), focus), deadline);
         if (view.unit().filter(HostView.UnitFacts::stopped).isPresent()) {
-            var _ = cluster.hosts().act(new Action.Fence(start.host(), start.unit()), deadline);
+            var _ = cluster.hosts().execute(new Action.Fence(start.host(), start.unit()), deadline);
         }
     }
 
@@ -125,9 +125,9 @@ record ActionExecutor(ClusterPorts cluster, Gate gate) {
             case Action.Look _ -> ActionResult.withoutView(new CallOutcome.Done(List.of()));
             case Action.OnHost onHost ->
                 findFocus(onHost.host(), focus)
-                        .map(known -> cluster.hosts().actAndObserve(onHost, known, deadline))
+                        .map(known -> cluster.hosts().executeAndObserve(onHost, known, deadline))
                         .orElseGet(
-                                () -> ActionResult.withoutView(cluster.hosts().act(onHost, deadline)));
+                                () -> ActionResult.withoutView(cluster.hosts().execute(onHost, deadline)));
             case Action.OnCluster onCluster ->
                 ActionResult.withoutView(
                         seen.health() instanceof ClusterHealth.Clear health

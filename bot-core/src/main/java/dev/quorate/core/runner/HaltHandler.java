@@ -27,12 +27,12 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.run.AbsenceFinder;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.run.StateDrift;
+import dev.quorate.core.run.TransientOutageFinder;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -57,7 +57,7 @@ record HaltHandler(
 
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
     boolean onStepFailed(RunProgress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
-        if (meetsSkippedObstacle(progress, seen) || isRefusedLikeASkippedUndo(progress)) {
+        if (meetsSkippedObstacle(progress, seen) || repeatsSkippedRefusal(progress)) {
             recorder.append(run, new RunEvent.Skipped(progress.mark()));
             return true;
         }
@@ -66,7 +66,7 @@ record HaltHandler(
                 .or(() -> LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)))
                 .orElse("");
         var failure = progress.mark() + " failed: " + Sentences.withFullStop(progress.last()) + quote;
-        return handOver(Sentences.joinLines(failure, HaltedRunText.of(progress)), !hopeless, step);
+        return askPerson(Sentences.joinLines(failure, HaltedRunText.of(progress)), !hopeless, step);
     }
 
     /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not
@@ -82,7 +82,7 @@ record HaltHandler(
         Predicate<Step> sharesHost =
                 skipped -> isOutOfReach && skipped.effects().host().equals(host);
         Predicate<Step> needsQuorum = skipped -> !canSpareMember
-                && wasRefusedUntried()
+                && wasRefusedByGuard()
                 && step.risk() != Risk.DISASTER
                 && skipped.risk() != Risk.DISASTER;
         return progress.mark().isUndo()
@@ -90,9 +90,9 @@ record HaltHandler(
     }
 
     /// Several steps may have the same undo, such as the removal of the member that they added, started and promoted.
-    private boolean isRefusedLikeASkippedUndo(RunProgress progress) {
+    private boolean repeatsSkippedRefusal(RunProgress progress) {
         return progress.mark().isUndo()
-                && wasRefusedUntried()
+                && wasRefusedByGuard()
                 && recorder.entries(run).stream()
                         .anyMatch(entry -> entry.event() instanceof RunEvent.Failed(var at, var why, _)
                                 && at.isUndo()
@@ -101,7 +101,7 @@ record HaltHandler(
     }
 
     /// Whether a guard has refused the step, and not its host or etcd.
-    private boolean wasRefusedUntried() {
+    private boolean wasRefusedByGuard() {
         return recorder.eventsNewestFirst(run)
                 .takeWhile(event -> !(event instanceof RunEvent.Verified
                         || event instanceof RunEvent.Skipped
@@ -139,7 +139,7 @@ record HaltHandler(
         }
         var retryCanWork = !StateDrift.isPermanent(strange) && !hasFallenBack;
         var text = Sentences.joinLines(why, HaltedRunText.of(progress));
-        return handOver(text, retryCanWork, diagnose(progress, seen, retryCanWork));
+        return askPerson(text, retryCanWork, diagnose(progress, seen, retryCanWork));
     }
 
     /// Whether the bot has been away since the run last acted.
@@ -152,7 +152,7 @@ record HaltHandler(
     /// Before anything was changed the plan is simply void; later a person has to decide.
     boolean halt(RunProgress progress, String why) {
         return progress.hasChangedAnything()
-                ? handOver(Sentences.joinLines(why, HaltedRunText.of(progress)))
+                ? askPerson(Sentences.joinLines(why, HaltedRunText.of(progress)))
                 : voidPlan(why + " Nothing was changed. Ask again for a new plan.");
     }
 
@@ -198,14 +198,14 @@ record HaltHandler(
 
     /// Halts an undo for good. The next `abort` leaves everything as it is.
     boolean haltUndo(String why) {
-        return handOver(why, false, "");
+        return askPerson(why, false, "");
     }
 
-    boolean handOver(String why) {
-        return handOver(why, true, "");
+    boolean askPerson(String why) {
+        return askPerson(why, true, "");
     }
 
-    private boolean handOver(String why, boolean retryCanWork, String nextStep) {
+    private boolean askPerson(String why, boolean retryCanWork, String nextStep) {
         var progress = recorder.progress(run);
         var abort = HaltedRunText.describeAbort(progress);
         var text = Sentences.joinLines(
@@ -219,19 +219,19 @@ record HaltHandler(
     /// Returns the hosts whose logs may explain the halt: those of members that have gone silent, then the step's own.
     /// A masked unit was stopped by us, so its log is about the time before.
     private static List<Address> suspectHosts(RunProgress progress, ClusterState seen) {
-        var absent = AbsenceFinder.findMissing(progress, seen);
+        var absent = TransientOutageFinder.findMissing(progress, seen);
         var plan = progress.plan();
         var own = plan.focusOf(plan.step(progress.mark().step())).stream().map(focus -> focus.address());
         var silent = seen.hosts().stream()
                 .map(HostView::address)
-                .filter(host -> absent.contains(host.value()) || absent.contains(AbsenceFinder.QUORUM));
+                .filter(host -> absent.contains(host.value()) || absent.contains(TransientOutageFinder.QUORUM));
         return Stream.concat(silent, own)
                 .filter(host -> seen.unit(host).filter(unit -> !unit.masked()).isPresent())
                 .toList();
     }
 
     private static String describeUnreached(RunProgress progress, ClusterState seen) {
-        var absent = AbsenceFinder.findMissing(progress, seen);
+        var absent = TransientOutageFinder.findMissing(progress, seen);
         return seen.hosts().stream()
                 .filter(host -> absent.contains(host.address().value()))
                 .map(host -> host instanceof HostView.Unreached gone ? " " + gone.why() + "." : "")

@@ -57,7 +57,7 @@ final class JournalOverflow implements AutoCloseable {
     Batch take() {
         var shown =
                 Stream.concat(remarks.stream(), last.stream()).map(line -> TextEscaper.truncate(line, LONGEST_SHOWN));
-        var received = new Batch(shown.toList(), file.cutSlice());
+        var received = new Batch(shown.toList(), file.takeSlice());
         remarks.clear();
         last.clear();
         notBefore = System.nanoTime() + BETWEEN.toNanos();

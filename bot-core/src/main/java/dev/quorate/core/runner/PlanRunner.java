@@ -76,7 +76,7 @@ final class PlanRunner {
             recorder.reportFailure(run, text);
         } catch (RuntimeException e) {
             LOG.error("run {} met a bug", run, e);
-            var _ = halts.handOver(
+            var _ = halts.askPerson(
                     "I hit an internal error (" + e.getClass().getSimpleName() + "), and stopped the run.");
         }
     }
@@ -161,7 +161,7 @@ final class PlanRunner {
 
     private ClusterState observeWithData() throws InterruptedException {
         return new Observer(clock)
-                .observe(cluster, new Purpose.Decision(permit.plan().focus()), Set.of(Detail.ALL_STORED_DATA));
+                .observe(cluster, new Purpose.ForDecision(permit.plan().focus()), Set.of(Detail.ALL_STORED_DATA));
     }
 
     /// Ends an aborted run. It reports members that must not be started now, because undoing steps may leave a

@@ -72,7 +72,7 @@ final class RebootHandler {
     }
 
     Result redoLostSteps(RunProgress progress, AbsenceWait absenceWait) throws InterruptedException {
-        var reboots = RebootRecovery.findReboots(progress, observer.observeAllWaiting());
+        var reboots = RebootRecovery.findReboots(progress, observer.observeAllWithLost());
         if (reboots.isEmpty()) {
             return new Continue();
         }
@@ -108,11 +108,11 @@ final class RebootHandler {
 
     /// After `resume` or `retry`, starts etcd again where the run had started it, unless the cluster, its members or a
     /// machine are others by now. If that fails, the next step finds the member down, as it would have anyway.
-    void startStopped(RunProgress progress, BooleanSupplier heldBack) throws InterruptedException {
+    void restartStoppedEtcd(RunProgress progress, BooleanSupplier heldBack) throws InterruptedException {
         if (progress.startedHosts().isEmpty()) {
             return;
         }
-        var seen = observer.observeAllWaiting();
+        var seen = observer.observeAllWithLost();
         if (!StateDrift.findBlockingUndo(plan, progress.begun(), progress.baseline(), seen.fingerprint())
                 .isEmpty()) {
             return;
@@ -124,7 +124,7 @@ final class RebootHandler {
         for (var host : progress.startedHosts().keySet()) {
             if (!rebooted.contains(host)
                     && seen.unit(host).filter(HostView.UnitFacts::stopped).isPresent()) {
-                var start = new RebootRecovery(progress, host, observer.withAllData(observer.observeAllWaiting()))
+                var start = new RebootRecovery(progress, host, observer.withAllData(observer.observeAllWithLost()))
                         .findStartToRepeat();
                 if (start.isPresent() && !heldBack.getAsBoolean()) {
                     repeatStep(progress, start.get())
@@ -160,8 +160,8 @@ final class RebootHandler {
     private Optional<String> repeatStep(RunProgress progress, RebootRecovery.RepeatedStep repeat)
             throws InterruptedException {
         var step = plan.step(repeat.step());
-        observer.moveTo(step);
-        var seen = observer.observeAllWaiting();
+        observer.moveToStep(step);
+        var seen = observer.observeAllWithLost();
         var outcome = repeat.after().on(seen);
         if (outcome instanceof Verdict.Holds || !step.changes()) {
             return failureReason(outcome);
@@ -194,7 +194,7 @@ final class RebootHandler {
         var missing = failureReason(repeat.after().on(observer.observeAgain()));
         while (missing.isPresent() && actionResult.outcome() instanceof CallOutcome.Done && wait.hasTimeLeft()) {
             wait.pause();
-            missing = failureReason(repeat.after().on(observer.observeAllWaiting()));
+            missing = failureReason(repeat.after().on(observer.observeAllWithLost()));
         }
         return actionResult.outcome() instanceof CallOutcome.Refused(var why) ? missing.map(_ -> why) : missing;
     }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// latest. Each observation queries all endpoints. A host is read again after an action there, or when its view is
 /// stale. An observation's age comes from the monotonic clock, not from its timestamp.
 ///
-/// The hosts that a recovery does without are polled in the background. Only `observeAllWaiting` waits for them. Once
+/// The hosts that a recovery does without are polled in the background. Only `observeAllWithLost` waits for them. Once
 /// one has answered, the next step begins by reading all hosts.
 final class RunObserver implements AutoCloseable {
     /// How old an observation may be to act on it.
@@ -78,7 +78,7 @@ final class RunObserver implements AutoCloseable {
         this.focus = plan.focus().stream().findFirst();
     }
 
-    void moveTo(Step next) {
+    void moveToStep(Step next) {
         step = Optional.of(next);
         focus = plan.focusOf(next).or(() -> focus);
     }
@@ -91,7 +91,7 @@ final class RunObserver implements AutoCloseable {
         if (latest.isEmpty()
                 || absent.hasAnyReturned()
                 || (absent.isPolling() && decidesWhichDataServes(mark, latest.get()))) {
-            return observeAllWaiting();
+            return observeAllWithLost();
         }
         if (!mark.isUndo() && needsAllHosts(plan.step(mark.step()), latest.get())) {
             return withStepDetails(observeAll());
@@ -108,7 +108,7 @@ final class RunObserver implements AutoCloseable {
     }
 
     /// Queries all endpoints and reads all hosts, and waits for the lost ones too.
-    ClusterState observeAllWaiting() throws InterruptedException {
+    ClusterState observeAllWithLost() throws InterruptedException {
         absent.stopPolling();
         return withStepDetails(observeAll());
     }
@@ -237,7 +237,7 @@ final class RunObserver implements AutoCloseable {
 
     ClusterState observeAll() throws InterruptedException {
         began = clock.elapsed();
-        var seen = observer.observe(absent, new Purpose.Decision(plan.focus()));
+        var seen = observer.observe(absent, new Purpose.ForDecision(plan.focus()));
         absent.startPolling(lostHosts(), seen);
         seen.hosts().forEach(host -> hostsRead.put(host.address(), clock.elapsed()));
         return remember(seen, true);

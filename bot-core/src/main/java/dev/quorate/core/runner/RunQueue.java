@@ -86,7 +86,7 @@ public final class RunQueue {
                 .findFirst();
     }
 
-    public ExpectedDisruption plannedEffects() {
+    public ExpectedDisruption expectedDisruption() {
         var isAlive = runnerThread.filter(Thread::isAlive).isPresent();
         return activeRun()
                 .map(run -> ExpectedDisruption.of(run, isAlive && run.state() == RunState.RUNNING))

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /// `withPast` adds what the bot remembers of the cluster. `heldBack` ends the wait for a missing fact.
 record StartGuard(
         Plan plan, RunObserver observer, UnaryOperator<ClusterState> withPast, Clock clock, BooleanSupplier heldBack)
-        implements ActionExecutor.Gate {
+        implements ActionExecutor.StartCheck {
     /// How long a missing fact may take to appear.
     private static final Duration FACT_TIMEOUT = Duration.ofSeconds(10);
 

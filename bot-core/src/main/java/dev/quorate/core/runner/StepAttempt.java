@@ -138,14 +138,14 @@ record StepAttempt(Plan plan, Mark mark) {
     Optional<String> findObjection(ClusterState seen) {
 
         if (!mark.isUndo() && step().before() instanceof RestartCheck.ComesBack check) {
-            var obstacle = BlockingFindings.findForRestart(check.host(), seen);
+            var obstacle = BlockingFindings.findRestartBlocker(check.host(), seen);
             if (obstacle.isPresent()) {
                 return Optional.of(
                         "I did not stop " + check.host() + ". " + obstacle.get().summary() + " "
                                 + FindingText.firstCure(obstacle.get()).replaceFirst("\\.$", ""));
             }
         }
-        if (isExemptFromGuards() || bringsHostBack() || isAsUnclearAsApproved(seen)) {
+        if (isExemptFromGuards() || bringsHostBack() || isStillApprovedOutage(seen)) {
             return Optional.empty();
         }
         if (mayStopHiddenVoter(seen)) {
@@ -181,7 +181,7 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// A plan that was approved for a cluster without a quorum, or for a split one, works on hosts while that state
     /// lasts. Its own checks protect the data. After a lone start, a missing quorum is a new fault.
-    private boolean isAsUnclearAsApproved(ClusterState seen) {
+    private boolean isStillApprovedOutage(ClusterState seen) {
         var hasServed = plan.steps().subList(0, mark.step() - 1).stream()
                 .anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
         return effects().host().isPresent()
@@ -246,7 +246,7 @@ record StepAttempt(Plan plan, Mark mark) {
     }
 
     /// Returns how long observations must show that the action has not happened before it counts as not done.
-    Duration notDoneAfter(ClusterState seen) {
+    Duration noEffectTimeout(ClusterState seen) {
         return effects().host().isPresent()
                 ? HOST_BARRIER
                 : ElectionTimeout.longestOn(seen.hosts()).lateCallWait();

@@ -180,7 +180,7 @@ public final class StepRunner implements AutoCloseable {
     /// Reads all hosts, because a reboot of any of them may be why a step fails.
     private boolean hasRebooted() throws InterruptedException {
         var progress = recorder.progress(run);
-        return !progress.mark().isUndo() && RebootHandler.hasReboot(progress, observer.observeAllWaiting());
+        return !progress.mark().isUndo() && RebootHandler.hasReboot(progress, observer.observeAllWithLost());
     }
 
     private boolean handleReboot(Mark mark) throws InterruptedException {
@@ -283,7 +283,7 @@ public final class StepRunner implements AutoCloseable {
                     clearSince = attempt.isObservable(seen)
                             ? clearSince.or(() -> Optional.of(clock.elapsed()))
                             : Optional.empty();
-                    var notDoneAt = clearSince.map(clear -> clear.plus(attempt.notDoneAfter(seen)));
+                    var notDoneAt = clearSince.map(clear -> clear.plus(attempt.noEffectTimeout(seen)));
                     if (notDoneAt.isPresent() && clock.elapsed().compareTo(notDoneAt.get()) >= 0) {
                         var started = attempt.describeStartedUnit(seen);
                         return started.isPresent()
@@ -300,7 +300,7 @@ public final class StepRunner implements AutoCloseable {
                         reportProgress(mark, why);
                     }
                     if ((attempt.blocksMember() || !absenceWait.shouldWait(progress, seen)) && !wait.hasTimeLeft()) {
-                        return halts.handOver("I cannot tell whether " + mark + " happened: " + why + ".");
+                        return halts.askPerson("I cannot tell whether " + mark + " happened: " + why + ".");
                     }
                 }
             }
@@ -348,7 +348,7 @@ public final class StepRunner implements AutoCloseable {
 
     private StepAttempt moveTo(Mark mark) {
         var attempt = new StepAttempt(plan, mark);
-        observer.moveTo(attempt.step());
+        observer.moveToStep(attempt.step());
         return attempt;
     }
 
@@ -439,7 +439,7 @@ public final class StepRunner implements AutoCloseable {
 
     /// Prepares the first step after `resume` or `retry`.
     void prepareResume(RunProgress progress) throws InterruptedException {
-        reboots.startStopped(progress, this::isStopRequested);
+        reboots.restartStoppedEtcd(progress, this::isStopRequested);
     }
 
     Map<Address, StartVerdict> findLeftStopped(RunProgress progress, ClusterState seen) {
@@ -496,7 +496,7 @@ public final class StepRunner implements AutoCloseable {
                 && !isStopRequested()
                 && (absenceWait.shouldWait(progress, seen) || wait.hasTimeLeft())) {
             wait.pause();
-            seen = observer.observeAllWaiting();
+            seen = observer.observeAllWithLost();
         }
         return seen;
     }

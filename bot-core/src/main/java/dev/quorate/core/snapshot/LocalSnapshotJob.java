@@ -29,7 +29,7 @@ final class LocalSnapshotJob {
     /// A snapshot that has not failed may wait this long for its turn and its transfer.
     private static final Duration BUSY = Duration.ofMinutes(30);
 
-    private final SnapshotIndex known;
+    private final SnapshotIndex index;
     private final SnapshotPorts ports;
     private final SnapshotSchedule schedule;
     private final Clock clock;
@@ -44,14 +44,14 @@ final class LocalSnapshotJob {
     private Instant reread = Instant.MAX;
 
     LocalSnapshotJob(
-            SnapshotIndex known, SnapshotSchedule schedule, Supplier<Set<String>> inUse, SnapshotNotifier notifier) {
-        this.known = known;
+            SnapshotIndex index, SnapshotSchedule schedule, Supplier<Set<String>> inUse, SnapshotNotifier notifier) {
+        this.index = index;
         this.schedule = schedule;
         this.inUse = inUse;
         this.notifier = notifier;
-        ports = known.ports();
-        clock = known.clock();
-        taker = new ScheduledSnapshotTaker(known, notifier);
+        ports = index.ports();
+        clock = index.clock();
+        taker = new ScheduledSnapshotTaker(index, notifier);
         next = clock.elapsed();
         due = clock.elapsed();
     }
@@ -76,12 +76,12 @@ final class LocalSnapshotJob {
         var pause = schedule.pollInterval();
         try {
             cancel.throwIfCanceled();
-            known.renumber();
+            index.renumber();
             if (verifyNewest(cancel)) {
                 pause = Duration.ZERO;
             }
             if (isNew) {
-                rereadOne(cancel);
+                recheckNextOlder(cancel);
             }
             recordHolds();
             prune(cancel);
@@ -99,7 +99,7 @@ final class LocalSnapshotJob {
 
     /// A date in the future must not stop the schedule.
     private Duration untilDue() {
-        return known.diskCatalog().all().stream()
+        return index.diskCatalog().all().stream()
                 .filter(Snapshot::isScheduled)
                 .findFirst()
                 .filter(last -> !last.isDatedAfter(clock.now()))
@@ -139,14 +139,14 @@ final class LocalSnapshotJob {
         for (var name : ports.folder().listResized()) {
             notifier.tellOnce("broken " + name, notifier.text().snapshotDamaged(name, "its size has changed"));
         }
-        for (var snapshot : known.diskCatalog().undamaged().toList()) {
+        for (var snapshot : index.diskCatalog().undamaged().toList()) {
             if (ports.folder().hasChanged(snapshot)) {
-                reread(snapshot, cancel);
+                recheckFile(snapshot, cancel);
             }
         }
         var verifier = new SnapshotVerifier(ports, clock);
         verifier.whySuspended().ifPresent(notifier::reportSuspended);
-        var all = known.diskCatalog().all();
+        var all = index.diskCatalog().all();
         var waiting = all.stream().filter(one -> one.proof().isEmpty()).toList();
         if (waiting.isEmpty()) {
             return false;
@@ -154,7 +154,7 @@ final class LocalSnapshotJob {
         var snapshot = waiting.getFirst();
         var verdict = verifier.verify(snapshot, cancel);
         recordResult(snapshot, verdict.proof());
-        known.setFault(Fault.RESTORE_TEST, verdict.hindrance());
+        index.setFault(Fault.RESTORE_TEST, verdict.hindrance());
         verdict.hindrance().ifPresent(why -> notifier.reportFault(Fault.RESTORE_TEST, why));
         if (verdict.proof().kind() == Proof.Kind.RESTORED) {
             notifier.reportRecovery(Fault.RESTORE_TEST, notifier.text().restoreTestWorks(snapshot));
@@ -166,7 +166,7 @@ final class LocalSnapshotJob {
     }
 
     private void recordResult(Snapshot snapshot, Proof proof) throws IOException {
-        known.updateMetadata(snapshot, noted -> noted.with(proof));
+        index.updateMetadata(snapshot, noted -> noted.with(proof));
         LOG.info("{} {}: {}", proof.kind().word(), snapshot.path(), proof.detail());
         if (proof.kind() == Proof.Kind.DAMAGED) {
             notifier.tellOnce(DAMAGED, notifier.text().snapshotDamaged(snapshot.fileName(), proof.detail()));
@@ -179,8 +179,8 @@ final class LocalSnapshotJob {
     }
 
     /// Disks rot. With each new snapshot one of the older ones is read again, in turn.
-    private void rereadOne(Cancellation cancel) throws IOException {
-        var older = known.diskCatalog()
+    private void recheckNextOlder(Cancellation cancel) throws IOException {
+        var older = index.diskCatalog()
                 .undamaged()
                 .skip(1)
                 .sorted(Comparator.comparing(Snapshot::at))
@@ -190,30 +190,30 @@ final class LocalSnapshotJob {
                 .findFirst()
                 .or(() -> older.stream().findFirst());
         if (chosen.isPresent()) {
-            reread(chosen.get(), cancel);
+            recheckFile(chosen.get(), cancel);
             reread = chosen.get().at();
         }
     }
 
-    private void reread(Snapshot snapshot, Cancellation cancel) throws IOException {
+    private void recheckFile(Snapshot snapshot, Cancellation cancel) throws IOException {
         var damage = ports.tester().findDamage(snapshot, cancel);
         if (damage.isPresent()) {
             noteDamage(snapshot, damage.get());
         } else {
-            known.updateMetadata(snapshot, UnaryOperator.identity());
+            index.updateMetadata(snapshot, UnaryOperator.identity());
         }
     }
 
     /// Writes down what the catalog has found, before the snapshots that show it are deleted.
     private void recordHolds() throws IOException {
-        var catalog = known.catalog();
+        var catalog = index.catalog();
         var losses = new HashSet<Provenance.KeysLost>();
         for (var file : ports.folder().snapshots().reversed()) {
             var found = catalog.findByName(file.fileName()).orElse(file);
             if (file.provenance().fillGapsFrom(found.provenance()).equals(file.provenance())) {
                 continue;
             }
-            known.updateMetadata(file, noted -> noted.fillGapsFrom(found.provenance()));
+            index.updateMetadata(file, noted -> noted.fillGapsFrom(found.provenance()));
             var isNewHold = file.provenance().held().isEmpty()
                     && found.provenance().held().isPresent();
             var keysLost = found.provenance().keysLost();
@@ -225,14 +225,15 @@ final class LocalSnapshotJob {
 
     /// What the off-site storage says can keep a file here, but never make it go.
     private void prune(Cancellation cancel) throws IOException {
-        var onDisk = known.diskCatalog();
-        var retention = new Retention(schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), inUse.get());
-        var expiredHere = retention.findExpired(onDisk);
-        var expiredEverywhere = retention.findExpired(known.catalog());
+        var onDisk = index.diskCatalog();
+        var snapshotFinder = new ExpiredSnapshotFinder(
+                schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), inUse.get());
+        var expiredHere = snapshotFinder.findExpired(onDisk);
+        var expiredEverywhere = snapshotFinder.findExpired(index.catalog());
         for (var file : onDisk.all()) {
             if (expiredHere.contains(file.fileName()) && expiredEverywhere.contains(file.fileName())) {
                 cancel.throwIfCanceled();
-                known.delete(file);
+                index.delete(file);
                 LOG.info("deleted {}", file.path());
             }
         }

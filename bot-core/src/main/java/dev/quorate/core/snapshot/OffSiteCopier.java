@@ -32,7 +32,7 @@ final class OffSiteCopier {
     /// A bucket may forbid deleting and overwriting, for a time or for good.
     private static final Duration AFTER_REFUSAL = Duration.ofDays(1);
 
-    private final SnapshotIndex known;
+    private final SnapshotIndex index;
     private final OffSiteStorage storage;
     private final SnapshotSchedule schedule;
     private final Clock clock;
@@ -52,22 +52,22 @@ final class OffSiteCopier {
     private volatile Optional<Duration> waitingSince = Optional.empty();
 
     OffSiteCopier(
-            SnapshotIndex known,
+            SnapshotIndex index,
             SnapshotSchedule schedule,
             LocalSnapshotJob localJob,
             SnapshotNotifier notifier,
             Executor threads) {
-        this.known = known;
+        this.index = index;
         this.schedule = schedule;
         this.localJob = localJob;
         this.notifier = notifier;
-        storage = known.ports().storage();
-        clock = known.clock();
+        storage = index.ports().storage();
+        clock = index.clock();
         calls = new OffSiteCaller(threads, clock);
         quietOfLossesUntil = clock.elapsed();
-        checks = new OffSiteVerifier(known, schedule, calls, notifier);
+        checks = new OffSiteVerifier(index, schedule, calls, notifier);
         next = clock.elapsed();
-        known.files().stream()
+        index.files().stream()
                 .filter(one -> one.isScheduled() && one.provenance().sequence().isEmpty())
                 .forEach(one -> ownUnnumbered.add(one.fileName()));
     }
@@ -82,7 +82,7 @@ final class OffSiteCopier {
 
     /// For the thread that takes snapshots.
     void wakeIfNeeded() {
-        if (listUncopied(known.catalogWithoutRecord()).isEmpty()) {
+        if (listUncopied(index.catalogWithoutRecord()).isEmpty()) {
             waitingSince = Optional.empty();
             return;
         }
@@ -108,7 +108,7 @@ final class OffSiteCopier {
         wasRefusedInThisPass = false;
         refused.values().removeIf(until -> until.compareTo(clock.elapsed()) < 0);
         try {
-            var listed = listOrCopyBlindly(cancel);
+            var listed = listOrCopyUnlisted(cancel);
             if (listed.isPresent()) {
                 reconcile(listed.get(), cancel);
             }
@@ -124,17 +124,17 @@ final class OffSiteCopier {
 
     /// The storage may allow nothing but writing. It still gets its copies, and the notes on disk are then all that
     /// is known.
-    private Optional<List<OffSiteStorage.ListedCopy>> listOrCopyBlindly(Cancellation cancel) throws IOException {
+    private Optional<List<OffSiteStorage.ListedCopy>> listOrCopyUnlisted(Cancellation cancel) throws IOException {
         try {
-            return Optional.of(known.listOffSite(calls, OffSiteCaller.SHORT, cancel));
+            return Optional.of(index.listOffSite(calls, OffSiteCaller.SHORT, cancel));
         } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
             var snapshot =
-                    listUncopied(known.diskCatalog()).stream().findFirst().orElseThrow(() -> e);
+                    listUncopied(index.diskCatalog()).stream().findFirst().orElseThrow(() -> e);
             if (upload(snapshot, cancel)) {
                 noteCopied(snapshot);
-                known.forgetListing();
+                index.forgetListing();
             }
             return Optional.empty();
         }
@@ -145,7 +145,7 @@ final class OffSiteCopier {
         forgetLostCopies();
         updateMetadata(cancel);
         prune(cancel);
-        var waiting = listUncopied(known.catalog());
+        var waiting = listUncopied(index.catalog());
         if (!waiting.isEmpty()) {
             copy(waiting.getFirst(), cancel);
             prune(cancel);
@@ -161,9 +161,9 @@ final class OffSiteCopier {
         var since = failingSince.orElseGet(clock::elapsed);
         failingSince = Optional.of(since);
         next = clock.elapsed().plus(schedule.retryDelay());
-        var isGone = known.scheduleState().offSite().isPresent()
+        var isGone = index.scheduleState().offSite().isPresent()
                 && clock.elapsed().minus(since).compareTo(schedule.gracePeriod()) >= 0;
-        if (isGone || !listUncopied(known.catalogWithoutRecord()).isEmpty()) {
+        if (isGone || !listUncopied(index.catalogWithoutRecord()).isEmpty()) {
             reportFault(why);
         }
     }
@@ -181,13 +181,13 @@ final class OffSiteCopier {
     }
 
     private void forgetLostCopies() throws IOException {
-        var there = known.offSiteCatalog();
-        var lost = known.files().stream()
+        var there = index.offSiteCatalog();
+        var lost = index.files().stream()
                 .filter(file ->
                         isCopied(file) && there.findByName(file.fileName()).isEmpty())
                 .toList();
         for (var file : lost) {
-            known.updateMetadata(file, Provenance::withoutCopy);
+            index.updateMetadata(file, Provenance::withoutCopy);
         }
         if (!lost.isEmpty() && clock.elapsed().compareTo(quietOfLossesUntil) >= 0) {
             quietOfLossesUntil = clock.elapsed().plusDays(1);
@@ -204,7 +204,7 @@ final class OffSiteCopier {
             }
             localJob.noteDamage(snapshot, "it does not match its checksum");
         } catch (NoSuchFileException e) {
-            if (known.ports().findSnapshot(snapshot.fileName()).isPresent()) {
+            if (index.ports().findSnapshot(snapshot.fileName()).isPresent()) {
                 throw e;
             }
         }
@@ -215,8 +215,8 @@ final class OffSiteCopier {
         if (!upload(snapshot, cancel)) {
             return;
         }
-        checks.noteWritten(snapshot, known.listOffSite(calls, OffSiteCaller.SHORT, cancel));
-        var namesakes = known.offSiteCatalog()
+        checks.noteWritten(snapshot, index.listOffSite(calls, OffSiteCaller.SHORT, cancel));
+        var namesakes = index.offSiteCatalog()
                 .undamaged()
                 .filter(copy -> copy.fileName().equals(snapshot.fileName()));
         if (namesakes.noneMatch(copy -> copy.sha256().equals(snapshot.sha256()))) {
@@ -226,18 +226,18 @@ final class OffSiteCopier {
     }
 
     private void noteCopied(Snapshot snapshot) throws IOException {
-        known.updateMetadata(snapshot, noted -> noted.copiedTo(storage.name()));
+        index.updateMetadata(snapshot, noted -> noted.copiedTo(storage.name()));
         LOG.info("copied {} to {}", snapshot.path(), storage.name());
     }
 
     /// A new bot must learn of a hold, also when the snapshots that showed the loss are gone.
     private void updateMetadata(Cancellation cancel) throws IOException {
-        var catalog = known.catalog();
-        for (var copy : known.scheduleState().offSite().orElseThrow().copies()) {
+        var catalog = index.catalog();
+        for (var copy : index.scheduleState().offSite().orElseThrow().copies()) {
             var found = catalog.findByName(copy.fileName()).orElse(copy);
             var completed = copy.with(copy.provenance().fillGapsFrom(found.provenance()));
             if (!completed.equals(copy) && !copy.is(Proof.Kind.DAMAGED)) {
-                if (known.ports().findSnapshot(copy.fileName()).isEmpty()
+                if (index.ports().findSnapshot(copy.fileName()).isEmpty()
                         && catalog.listLossesBefore(catalog.all().getFirst()).indexOf(found) == 0) {
                     notifier.tellOnce("held " + copy.fileName(), notifier.text().snapshotHeld(found));
                 }
@@ -252,14 +252,14 @@ final class OffSiteCopier {
     /// The storage must do without the bot's disk, so what guards against a loss there stays until better has
     /// arrived. A copy that seems damaged may only lack its key.
     private void prune(Cancellation cancel) throws IOException {
-        var onDisk = known.diskCatalog();
-        var there = known.offSiteCatalog();
+        var onDisk = index.diskCatalog();
+        var there = index.offSiteCatalog();
         var series = Provenance.Sequence.findSeries(onDisk.all());
         Predicate<Snapshot> isOwn = one -> ownUnnumbered.contains(one.fileName())
                 || (one.isScheduled()
                         && series.isPresent()
                         && series.equals(one.provenance().sequence().map(Provenance.Sequence::series)));
-        var expired = new Retention(schedule.keep(), isOwn, Set.of()).findExpired(known.catalog());
+        var expired = new ExpiredSnapshotFinder(schedule.keep(), isOwn, Set.of()).findExpired(index.catalog());
         var hasDeleted = false;
         for (var copy : there.undamaged().toList().reversed()) {
             if (expired.contains(copy.fileName()) && !onDisk.isOnDisk(copy) && !there.guardsAgainstLoss(copy)) {
@@ -270,7 +270,7 @@ final class OffSiteCopier {
             }
         }
         if (hasDeleted) {
-            known.listOffSite(calls, OffSiteCaller.SHORT, cancel);
+            index.listOffSite(calls, OffSiteCaller.SHORT, cancel);
         }
     }
 
@@ -285,7 +285,7 @@ final class OffSiteCopier {
         } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
-            known.listOffSite(calls, OffSiteCaller.SHORT, cancel);
+            index.listOffSite(calls, OffSiteCaller.SHORT, cancel);
             LOG.info("I cannot {} in {}: {}", what, storage.name(), IoErrorText.describe(e));
             refused.put(what, clock.elapsed().plus(AFTER_REFUSAL));
             wasRefusedInThisPass = true;

@@ -27,7 +27,7 @@ final class OffSiteVerifier {
     private static final int SNAPSHOTS_PER_TURN = 24;
     private static final int BUFFER_BYTES = 64 << 10;
 
-    private final SnapshotIndex known;
+    private final SnapshotIndex index;
     private final OffSiteCaller calls;
     private final SnapshotNotifier notifier;
     private final Duration betweenTurns;
@@ -37,14 +37,14 @@ final class OffSiteVerifier {
     /// Begins elsewhere after each restart.
     private long turn;
 
-    OffSiteVerifier(SnapshotIndex known, SnapshotSchedule schedule, OffSiteCaller calls, SnapshotNotifier notifier) {
-        this.known = known;
+    OffSiteVerifier(SnapshotIndex index, SnapshotSchedule schedule, OffSiteCaller calls, SnapshotNotifier notifier) {
+        this.index = index;
         this.calls = calls;
         this.notifier = notifier;
         betweenTurns =
                 Collections.min(List.of(Duration.ofDays(1), schedule.every().multipliedBy(SNAPSHOTS_PER_TURN)));
-        nextTurn = known.clock().elapsed().plus(betweenTurns);
-        turn = known.clock().now().getEpochSecond();
+        nextTurn = index.clock().elapsed().plus(betweenTurns);
+        turn = index.clock().now().getEpochSecond();
     }
 
     void noteWritten(Snapshot snapshot, List<OffSiteStorage.ListedCopy> listed) {
@@ -55,21 +55,21 @@ final class OffSiteVerifier {
 
     /// Reads one copy at most, and tells once of each that is known to be damaged.
     void verifyNext(List<OffSiteStorage.ListedCopy> listed, Cancellation cancel) throws Cancellation.Preempted {
-        if (known.ports().storage().canDecrypt()) {
+        if (index.ports().storage().canDecrypt()) {
             queueCopies(listed);
             for (var name : waiting.stream().limit(1).toList()) {
-                for (var copy : known.offSiteCatalog().findByName(name).stream().toList()) {
+                for (var copy : index.offSiteCatalog().findByName(name).stream().toList()) {
                     readBack(copy, cancel);
                 }
                 waiting.remove(name);
             }
         }
-        var untold = known.scheduleState().offSite().orElseThrow().copies().stream()
+        var untold = index.scheduleState().offSite().orElseThrow().copies().stream()
                 .filter(copy -> copy.is(Proof.Kind.DAMAGED) && !notifier.hasTold(noticeKey(copy)))
                 .toList();
         if (!untold.isEmpty()) {
             var first = untold.getFirst();
-            var file = known.ports().findSnapshot(first.fileName()).filter(one -> !one.is(Proof.Kind.DAMAGED));
+            var file = index.ports().findSnapshot(first.fileName()).filter(one -> !one.is(Proof.Kind.DAMAGED));
             var keys = untold.stream().map(OffSiteVerifier::noticeKey).toList();
             notifier.tellOnceForAll(keys, notifier.text().damagedCopy(first, file.isPresent(), untold.size() - 1));
         }
@@ -83,11 +83,11 @@ final class OffSiteVerifier {
         var now = new TreeMap<String, String>();
         listed.forEach(copy -> now.put(copy.snapshot().fileName(), copy.version()));
         if (versions.isEmpty()) {
-            var there = known.offSiteCatalog();
+            var there = index.offSiteCatalog();
             Stream.of(there.bestToRestore(), there.latest())
                     .flatMap(Optional::stream)
                     .map(Snapshot::fileName)
-                    .filter(name -> known.ports().findSnapshot(name).isEmpty())
+                    .filter(name -> index.ports().findSnapshot(name).isEmpty())
                     .forEach(waiting::add);
         }
         versions.ifPresent(before -> before.forEach((name, version) -> {
@@ -96,8 +96,8 @@ final class OffSiteVerifier {
             }
         }));
         versions = Optional.of(now);
-        if (known.clock().elapsed().compareTo(nextTurn) >= 0 && !now.isEmpty()) {
-            nextTurn = known.clock().elapsed().plus(betweenTurns);
+        if (index.clock().elapsed().compareTo(nextTurn) >= 0 && !now.isEmpty()) {
+            nextTurn = index.clock().elapsed().plus(betweenTurns);
             waiting.add(List.copyOf(now.keySet()).get(Math.floorMod(turn++, now.size())));
         }
     }
@@ -121,17 +121,17 @@ final class OffSiteVerifier {
             }
             return true;
         } catch (OffSiteStorage.DamagedCopy e) {
-            known.noteDamagedCopy(copy.fileName(), IoErrorText.describe(e));
+            index.noteDamagedCopy(copy.fileName(), IoErrorText.describe(e));
             if (!e.mayOnlyLackItsKey()) {
-                var damaged = known.offSiteCatalog().findByName(copy.fileName()).orElse(copy);
-                known.ports().storage().writeMetadata(damaged, cancel);
+                var damaged = index.offSiteCatalog().findByName(copy.fileName()).orElse(copy);
+                index.ports().storage().writeMetadata(damaged, cancel);
             }
             return false;
         }
     }
 
     private String sha256(Snapshot copy, Cancellation cancel) throws IOException {
-        try (var bytes = known.ports().storage().open(copy.fileName(), cancel)) {
+        try (var bytes = index.ports().storage().open(copy.fileName(), cancel)) {
             var sum = MessageDigest.getInstance("SHA-256");
             var buffer = new byte[BUFFER_BYTES];
             for (var count = bytes.read(buffer); count >= 0; count = bytes.read(buffer)) {

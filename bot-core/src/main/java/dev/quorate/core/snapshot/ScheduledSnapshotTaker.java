@@ -23,23 +23,23 @@ final class ScheduledSnapshotTaker {
 
     private final SnapshotPorts ports;
     private final Clock clock;
-    private final SnapshotIndex known;
+    private final SnapshotIndex index;
     private final SnapshotNotifier notifier;
 
     /// Each failure moves on to the next member, so that one sick member does not stop the schedule.
     private int failures;
 
-    ScheduledSnapshotTaker(SnapshotIndex known, SnapshotNotifier notifier) {
-        this.known = known;
+    ScheduledSnapshotTaker(SnapshotIndex index, SnapshotNotifier notifier) {
+        this.index = index;
         this.notifier = notifier;
-        ports = known.ports();
-        clock = known.clock();
+        ports = index.ports();
+        clock = index.clock();
     }
 
     Snapshot take(Cancellation cancel) throws IOException {
         cancel.throwIfCanceled();
         var check = new SnapshotSourceChooser(ports, clock, cancel);
-        var seen = check.observe(known.lineage());
+        var seen = check.observe(index.lineage());
         if (seen.answered().stream().anyMatch(view -> view.status().version().generation() == Generation.V2)) {
             throw new IOException("etcd 2 has no snapshots");
         }
@@ -49,7 +49,7 @@ final class ScheduledSnapshotTaker {
                 .orElseThrow();
         // A repair begins with a snapshot of its own, which must fit as well.
         ports.requireSpace(2 * bytes);
-        var last = known.diskCatalog().undamaged().filter(Snapshot::isScheduled).findFirst();
+        var last = index.diskCatalog().undamaged().filter(Snapshot::isScheduled).findFirst();
         var differed = last.flatMap(one -> one.provenance().agreement())
                 .filter(then -> !then.differing().isEmpty());
         // Hashes compare only between two compactions, and a long transfer may see one. So they come first.
@@ -60,18 +60,18 @@ final class ScheduledSnapshotTaker {
                 .or(() -> ports.source()
                         .readHash(endpoint, chosen.member().status().revision()));
         if (last.isPresent()) {
-            holdIfForked(last.get(), chosen.member());
+            holdIfHistoryDiffers(last.get(), chosen.member());
         }
         var saved = save(endpoint, ports.cancelIfDiskLow(bytes, cancel));
-        known.updateMetadata(
-                saved, noted -> known.numberAfterCopies(noted).scheduled(hash).withAgreement(chosen.agreement()));
+        index.updateMetadata(
+                saved, noted -> index.withNextSequence(noted).scheduled(hash).withAgreement(chosen.agreement()));
         failures = 0;
         notifier.reportAgreement(chosen);
         return saved;
     }
 
     /// A cluster that was wiped may have its old id, and a higher revision by now.
-    private void holdIfForked(Snapshot last, EndpointView.Answered member) throws IOException {
+    private void holdIfHistoryDiffers(Snapshot last, EndpointView.Answered member) throws IOException {
         var id = member.status().clusterId();
         var lost = ports.folder()
                 .lastChange(last)
@@ -80,7 +80,7 @@ final class ScheduledSnapshotTaker {
                 .filter(change -> ports.source().lacksChange(change, member.endpoint()));
         if (lost.isPresent()) {
             var why = "the write of revision " + lost.get().revision() + " was gone";
-            known.updateMetadata(last, noted -> noted.heldBecause(why));
+            index.updateMetadata(last, noted -> noted.heldBecause(why));
             notifier.tellRooms(
                     notifier.text().snapshotHeld(last.with(last.provenance().heldBecause(why))));
         }

@@ -24,22 +24,22 @@ final class SnapshotFetcher {
     private static final Duration BRIEFLY = Duration.ofSeconds(10);
     private static final SnapshotProvider.Result READY = new SnapshotProvider.Ready(List.of());
 
-    private final SnapshotIndex known;
+    private final SnapshotIndex index;
     private final SnapshotPorts ports;
     private final OffSiteCaller calls;
     private final Cancellation cancel;
     private final Set<String> fetching = ConcurrentHashMap.newKeySet();
 
-    SnapshotFetcher(SnapshotIndex known, Executor threads, Cancellation cancel) {
-        this.known = known;
+    SnapshotFetcher(SnapshotIndex index, Executor threads, Cancellation cancel) {
+        this.index = index;
         this.cancel = cancel;
-        ports = known.ports();
-        calls = new OffSiteCaller(threads, known.clock());
+        ports = index.ports();
+        calls = new OffSiteCaller(threads, index.clock());
     }
 
     SnapshotProvider.Result obtain(String word, Consumer<String> meanwhile) {
         try {
-            countNewest();
+            countNewestKeys();
             return word.equalsIgnoreCase("latest") ? obtainLatest(meanwhile) : obtainByName(word, meanwhile);
         } catch (IOException e) {
             return refusal(
@@ -49,9 +49,9 @@ final class SnapshotFetcher {
     }
 
     /// A plan may just have saved the emptied cluster.
-    private void countNewest() {
+    private void countNewestKeys() {
         try {
-            known.countKeys(2, withShortDeadline());
+            index.countKeys(2, withShortDeadline());
         } catch (IOException e) {
             LOG.warn("the keys of a snapshot were not counted: {}", IoErrorText.describe(e));
         }
@@ -62,10 +62,10 @@ final class SnapshotFetcher {
             return READY;
         }
         var storage = ports.offSiteStorage().get();
-        var hasOwn = known.catalog().latestOnDisk().isPresent();
+        var hasOwn = index.catalog().latestOnDisk().isPresent();
         try {
-            known.listOffSite(calls, hasOwn ? BRIEFLY : OffSiteCaller.SHORT, cancel);
-            var catalog = known.catalog();
+            index.listOffSite(calls, hasOwn ? BRIEFLY : OffSiteCaller.SHORT, cancel);
+            var catalog = index.catalog();
             var away = catalog.latest()
                     .or(() -> catalog.all().stream().findFirst())
                     .filter(one -> !catalog.isOnDisk(one));
@@ -79,7 +79,7 @@ final class SnapshotFetcher {
                         + " may have a better snapshot than this one. I got none from there: " + IoErrorText.describe(e)
                         + "."));
             }
-            if (known.offSiteCatalog().all().size() < 2 || !storage.canDecrypt()) {
+            if (index.offSiteCatalog().all().size() < 2 || !storage.canDecrypt()) {
                 throw e;
             }
             return refusal(
@@ -98,14 +98,14 @@ final class SnapshotFetcher {
         }
         var isAdopted = file.isEmpty()
                 && (storage.isEmpty() || !ports.folder().listResized().contains(name))
-                && ports.folder().importFile(name, known.clock().now());
+                && ports.folder().importFile(name, index.clock().now());
         if (isAdopted || storage.isEmpty()) {
             return READY;
         }
-        var copies = known.listOffSite(calls, OffSiteCaller.SHORT, cancel);
-        var copy = known.offSiteCatalog().findByName(name);
+        var copies = index.listOffSite(calls, OffSiteCaller.SHORT, cancel);
+        var copy = index.offSiteCatalog().findByName(name);
         if (copy.isPresent()) {
-            var more = known.catalog().findByName(name).orElse(copy.get()).provenance();
+            var more = index.catalog().findByName(name).orElse(copy.get()).provenance();
             fetch(copy.get().with(copy.get().provenance().fillGapsFrom(more)), meanwhile);
         } else if (!copies.isEmpty() && file.isEmpty()) {
             var searched = ports.folder().path() + " or in " + storage.get().name();
@@ -117,7 +117,7 @@ final class SnapshotFetcher {
     }
 
     private String describeNewestCopies() {
-        return known.offSiteCatalog().all().stream()
+        return index.offSiteCatalog().all().stream()
                 .limit(MOST_NAMED)
                 .map(one -> one.fileName()
                         + (one.is(Proof.Kind.DAMAGED) ? " (damaged)" : " (revision " + one.revision() + ")"))
@@ -145,7 +145,7 @@ final class SnapshotFetcher {
                 return true;
             });
         } catch (OffSiteStorage.DamagedCopy e) {
-            known.noteDamagedCopy(name, IoErrorText.describe(e));
+            index.noteDamagedCopy(name, IoErrorText.describe(e));
             throw new IOException("the copy of " + name + " is damaged: " + IoErrorText.describe(e), e);
         } finally {
             fetching.remove(name);
@@ -153,7 +153,7 @@ final class SnapshotFetcher {
         LOG.info("fetched {} from {}", name, storage.name());
         try {
             for (var file : ports.findSnapshot(name).stream().toList()) {
-                known.countKeys(file, withShortDeadline());
+                index.countKeys(file, withShortDeadline());
             }
         } catch (IOException e) {
             LOG.info("the number of keys in {} is that of its note: {}", name, IoErrorText.describe(e));
@@ -162,10 +162,10 @@ final class SnapshotFetcher {
 
     /// Millions of keys take minutes to count, and a restore does not wait for that.
     private Cancellation withShortDeadline() {
-        var end = known.clock().elapsed().plus(BRIEFLY);
+        var end = index.clock().elapsed().plus(BRIEFLY);
         return () -> {
             cancel.throwIfCanceled();
-            if (known.clock().elapsed().compareTo(end) > 0) {
+            if (index.clock().elapsed().compareTo(end) > 0) {
                 throw new IOException("counting takes too long");
             }
         };

@@ -181,7 +181,7 @@ final class SnapshotIndex {
     }
 
     /// For a snapshot that was just taken. Its number follows the files, and the last of those may have been lost.
-    Provenance numberAfterCopies(Provenance noted) {
+    Provenance withNextSequence(Provenance noted) {
         var last = listed.stream()
                 .mapToLong(copy -> copy.snapshot().sequenceNumber())
                 .max()
@@ -205,7 +205,7 @@ final class SnapshotIndex {
     void noteDamagedCopy(String fileName, String why) {
         listed.stream()
                 .filter(copy -> copy.snapshot().fileName().equals(fileName))
-                .forEach(copy -> damagedCopies.put(fileName, new Damage(copy.version(), damageResult(why))));
+                .forEach(copy -> damagedCopies.put(fileName, new Damage(copy.version(), toDamagedResult(why))));
         publishListing();
     }
 
@@ -221,13 +221,13 @@ final class SnapshotIndex {
                 .filter(damage -> damage.version().equals(copy.version()))
                 .map(Damage::proof)
                 .or(() -> copy.storedBytes() < noted.bytes()
-                        ? Optional.of(damageResult("it is shorter than its note says"))
+                        ? Optional.of(toDamagedResult("it is shorter than its note says"))
                         : Optional.empty())
                 .map(proof -> noted.with(noted.provenance().with(proof)))
                 .orElse(noted);
     }
 
-    private Proof damageResult(String why) {
+    private Proof toDamagedResult(String why) {
         return new Proof(Proof.Kind.DAMAGED, clock.now(), why);
     }
 }

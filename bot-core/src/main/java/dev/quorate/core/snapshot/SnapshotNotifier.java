@@ -18,25 +18,25 @@ final class SnapshotNotifier {
     private static final String DIFFER = "DIFFER";
     private static final String SUSPENDED = "SUSPENDED";
 
-    private final SnapshotIndex known;
+    private final SnapshotIndex index;
     private final SnapshotNoticeText text;
     private final boolean isWatched;
     private final Consumer<String> rooms;
     private final Set<String> toldKeys;
 
-    SnapshotNotifier(SnapshotIndex known, SnapshotSchedule schedule, boolean isWatched, Consumer<String> rooms) {
-        this.known = known;
+    SnapshotNotifier(SnapshotIndex index, SnapshotSchedule schedule, boolean isWatched, Consumer<String> rooms) {
+        this.index = index;
         this.isWatched = isWatched;
         this.rooms = rooms;
-        text = new SnapshotNoticeText(known, known.ports(), schedule);
-        toldKeys = new TreeSet<>(known.ports().folder().readMemo(SnapshotFolder.Memo.TOLD));
+        text = new SnapshotNoticeText(index, index.ports(), schedule);
+        toldKeys = new TreeSet<>(index.ports().folder().readStateFile(SnapshotFolder.StateFile.TOLD));
         // A restart ends no fault.
         for (var fault : Fault.values()) {
             var start = fault == Fault.COPY
-                    ? known.ports().offSiteStorage().map(storage -> storage.name() + ": ")
+                    ? index.ports().offSiteStorage().map(storage -> storage.name() + ": ")
                     : Optional.of("");
             var unresolved = start.filter(_ -> toldKeys.contains(faultKey(fault)));
-            known.setFault(
+            index.setFault(
                     fault, unresolved.map(words -> words + "it failed before my restart, and has not worked since"));
         }
     }
@@ -46,7 +46,7 @@ final class SnapshotNotifier {
     }
 
     synchronized void reportFault(Fault fault, String why) {
-        known.setFault(fault, Optional.of(why));
+        index.setFault(fault, Optional.of(why));
         if (!toldKeys.contains(faultKey(fault))) {
             sayUnlessWatched(text.describeFault(fault, why));
             toldKeys.add(faultKey(fault));
@@ -63,7 +63,7 @@ final class SnapshotNotifier {
     }
 
     synchronized void reportRecovery(Fault fault, String words) {
-        known.setFault(fault, Optional.empty());
+        index.setFault(fault, Optional.empty());
         if (fault == Fault.RESTORE_TEST) {
             toldKeys.remove(SUSPENDED);
         }
@@ -129,9 +129,9 @@ final class SnapshotNotifier {
     }
 
     private void saveToldKeys() {
-        var folder = known.ports().folder();
+        var folder = index.ports().folder();
         try {
-            folder.writeMemo(SnapshotFolder.Memo.TOLD, toldKeys);
+            folder.writeStateFile(SnapshotFolder.StateFile.TOLD, toldKeys);
         } catch (IOException e) {
             LOG.warn("a restart will repeat what I said of {}", folder.path(), e);
         }

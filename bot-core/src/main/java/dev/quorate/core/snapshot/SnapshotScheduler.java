@@ -222,7 +222,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     private Set<String> snapshotsInUse() {
         return context.open().get().stream()
-                .flatMap(run -> run.plan().actionsOfType(Action.SendSnapshot.class))
+                .flatMap(run -> run.plan().actions(Action.SendSnapshot.class))
                 .map(Action.SendSnapshot::fileName)
                 .collect(Collectors.toSet());
     }

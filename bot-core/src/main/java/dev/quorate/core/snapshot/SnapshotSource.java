@@ -47,7 +47,7 @@ public final class SnapshotSource {
     }
 
     Optional<DataHash.Hashed> readHash(Url endpoint, long revision) {
-        return etcd.hash(endpoint, revision, HASH) instanceof DataHash.Hashed hashed
+        return etcd.readHash(endpoint, revision, HASH) instanceof DataHash.Hashed hashed
                 ? Optional.of(hashed)
                 : Optional.empty();
     }
@@ -59,9 +59,9 @@ public final class SnapshotSource {
 
     private record SelectiveHashReader(EtcdReader etcd, Predicate<Url> isAsked) implements ForwardingEtcdReader {
         @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        public DataHash readHash(Url endpoint, long revision, Duration deadline) {
             return isAsked.test(endpoint)
-                    ? etcd.hash(endpoint, revision, deadline)
+                    ? etcd.readHash(endpoint, revision, deadline)
                     : new DataHash.Unable("I did not ask");
         }
     }

@@ -33,21 +33,21 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
         var suspended = whySuspended();
         if (suspended.isPresent() || unfinishedTests().contains(snapshot.fileName())) {
             var why = suspended.isPresent() ? "restore tests are suspended" : "its restore test never ended";
-            return new Verdict(readOnlyResult(snapshot, why, cancel), suspended);
+            return new Verdict(resultWithoutRestore(snapshot, why, cancel), suspended);
         }
         try {
             return switch (restore(snapshot, cancel)) {
-                case RestoreTester.Served served -> judgeRestored(snapshot, served, cancel);
+                case RestoreTester.Restored restored -> judgeRestored(snapshot, restored, cancel);
                 case RestoreTester.Rejected(var why) -> verdict(Proof.Kind.DAMAGED, why);
-                case RestoreTester.NoProgram(var why) ->
-                    new Verdict(readOnlyResult(snapshot, why, cancel), Optional.empty());
+                case RestoreTester.NoEtcdBinary(var why) ->
+                    new Verdict(resultWithoutRestore(snapshot, why, cancel), Optional.empty());
             };
         } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
             cancel.throwIfCanceled();
             var why = IoErrorText.describe(e);
-            return new Verdict(readOnlyResult(snapshot, why, cancel), Optional.of(why));
+            return new Verdict(resultWithoutRestore(snapshot, why, cancel), Optional.of(why));
         }
     }
 
@@ -56,12 +56,12 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
         return Optional.of(MOST_UNFINISHED
                         + " tests in a row ran out of memory or ended with me, so I run no more. Raise my memory"
                         + " limit, then delete "
-                        + ports.folder().path().resolve(SnapshotFolder.Memo.UNFINISHED_TESTS.fileName()))
+                        + ports.folder().path().resolve(SnapshotFolder.StateFile.UNFINISHED_TESTS.fileName()))
                 .filter(_ -> unfinishedTests().size() >= MOST_UNFINISHED);
     }
 
     private Set<String> unfinishedTests() {
-        return ports.folder().readMemo(SnapshotFolder.Memo.UNFINISHED_TESTS);
+        return ports.folder().readStateFile(SnapshotFolder.StateFile.UNFINISHED_TESTS);
     }
 
     /// The attempt is noted first, because the kernel may kill the bot along with the test.
@@ -88,7 +88,7 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     private void noteUnfinished(Set<String> fileNames) throws IOException {
         var wasInterrupted = Thread.interrupted();
         try {
-            ports.folder().writeMemo(SnapshotFolder.Memo.UNFINISHED_TESTS, fileNames);
+            ports.folder().writeStateFile(SnapshotFolder.StateFile.UNFINISHED_TESTS, fileNames);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -97,7 +97,7 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     }
 
     /// Retention needs the number of keys, to notice that somebody has deleted them.
-    private Proof readOnlyResult(Snapshot snapshot, String why, Cancellation cancel) throws IOException {
+    private Proof resultWithoutRestore(Snapshot snapshot, String why, Cancellation cancel) throws IOException {
         var keys = ports.tester().countKeys(snapshot, cancel);
         var total = keys.stream().mapToLong(KeyCount::keys).findFirst();
         return toResult(Proof.Kind.READ, why, total, keys);
@@ -113,24 +113,24 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
                 inFile.map(KeyCount::permanent).orElse(OptionalLong.empty()));
     }
 
-    private Verdict judgeRestored(Snapshot snapshot, RestoreTester.Served served, Cancellation cancel)
+    private Verdict judgeRestored(Snapshot snapshot, RestoreTester.Restored restored, Cancellation cancel)
             throws IOException {
-        if (served.revision() < snapshot.revision()) {
-            var why = "restored, it has revision " + served.revision() + " and not " + snapshot.revision();
+        if (restored.revision() < snapshot.revision()) {
+            var why = "restored, it has revision " + restored.revision() + " and not " + snapshot.revision();
             return verdict(Proof.Kind.DAMAGED, why);
         }
         var source = snapshot.provenance().hash();
         var comparable = source.flatMap(
-                theirs -> served.hash().filter(ours -> ours.compactRevision() == theirs.compactRevision()));
+                theirs -> restored.hash().filter(ours -> ours.compactRevision() == theirs.compactRevision()));
         if (comparable.isPresent() && !comparable.equals(source)) {
             return verdict(Proof.Kind.DAMAGED, "restored, its hash differs from that of the member that sent it");
         }
         var hash = comparable.isPresent()
                 ? "same hash as the member"
-                : served.hash().isPresent() ? "hash not compared, because of a compaction" : "no hash to compare";
-        var detail = "etcd " + served.version() + ", " + hash;
+                : restored.hash().isPresent() ? "hash not compared, because of a compaction" : "no hash to compare";
+        var detail = "etcd " + restored.version() + ", " + hash;
         var inFile = ports.tester().countKeys(snapshot, cancel);
-        return new Verdict(toResult(Proof.Kind.RESTORED, detail, served.keys(), inFile), Optional.empty());
+        return new Verdict(toResult(Proof.Kind.RESTORED, detail, restored.keys(), inFile), Optional.empty());
     }
 
     private Verdict verdict(Proof.Kind kind, String detail) {

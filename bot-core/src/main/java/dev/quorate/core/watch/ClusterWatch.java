@@ -195,9 +195,9 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     }
 
     private void addAlerts(Map<IncidentTopic, ActiveFault> faults, List<FiringAlert> firing, FaultFinder judge) {
-        Predicate<FiringAlert> borneOut = alert -> isAboutTheLastIncident(alert, alert.topic())
+        Predicate<FiringAlert> borneOut = alert -> belongsToLastIncident(alert, alert.topic())
                 // A member that is down sets off the alerts on failed requests and leader changes too.
-                || (alert.topic().equals(IncidentTopic.LOAD) && isAboutTheLastIncident(alert, IncidentTopic.MEMBERS))
+                || (alert.topic().equals(IncidentTopic.LOAD) && belongsToLastIncident(alert, IncidentTopic.MEMBERS))
                 || (poll.orElseThrow().planned().isExecuting() && alert.topic().equals(IncidentTopic.MEMBERS));
         alerts.confirm(borneOut);
         checked = firing.stream()
@@ -215,7 +215,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     }
 
     /// Prometheus looks back, and Alertmanager waits, so an alert can arrive when its cause is over.
-    private boolean isAboutTheLastIncident(FiringAlert alert, IncidentTopic topic) {
+    private boolean belongsToLastIncident(FiringAlert alert, IncidentTopic topic) {
         return incidentNotifier
                 .findNotice(topic)
                 .filter(posted -> !posted.isOnlyAlerts())

@@ -55,7 +55,7 @@ final class FaultDiagnoser {
             return new Advisor(around.planners().apply(cluster.inventory()), seen).adviseOn(poll.findings());
         }
         var advice = valid.get().advice();
-        var ofSnapshots = poll.findings().stream().filter(Findings::isFromSnapshots);
+        var ofSnapshots = poll.findings().stream().filter(Findings::isAboutSnapshots);
         return new Advice(Stream.concat(advice.findings().stream(), ofSnapshots).toList(), advice.first());
     }
 
@@ -64,7 +64,7 @@ final class FaultDiagnoser {
             throws InterruptedException {
         var own = findingsOn(subject.topic(), poll.findings());
         // The hosts know nothing of snapshots.
-        if (!own.isEmpty() && own.stream().allMatch(Findings::isFromSnapshots)) {
+        if (!own.isEmpty() && own.stream().allMatch(Findings::isAboutSnapshots)) {
             var found = new Advisor(Planner.NONE, poll.seen()).adviseOn(own);
             var report = DiagnoseQuestion.reportOn(poll.seen(), poll.findings(), found);
             return Optional.of(

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Turns the faults of one cluster, or of the bot's network, into notices: one when a fault has lasted, edits while
-/// it changes, and a last edit when it is over. Only a new notice calls people, and `isNews` is the rule for that. A
-/// call that nobody takes is repeated. Used by one thread.
+/// it changes, and a last edit when it is over. Only a new notice calls people, and `isNewFault` is the rule for
+/// that. A call that nobody takes is repeated. Used by one thread.
 final class FaultEscalator {
 
     /// A fault that returns within this time belongs to its old notice.
@@ -77,7 +77,7 @@ final class FaultEscalator {
         notifier.retrySave();
         var topics = new HashSet<>(round.faults().keySet());
         topics.addAll(states.keySet());
-        topics.addAll(notifier.topics());
+        topics.addAll(notifier.openTopics());
         var ripe = new ArrayList<Duration>();
         for (var topic : topics) {
             if (!round.judged().test(topic)) {
@@ -99,7 +99,7 @@ final class FaultEscalator {
 
     /// A fault that has lasted is news, unless people were called for it and it has not ended since. A lesser one
     /// that ended lately must first stay, or a member that flaps would call each time.
-    private static boolean isNews(String mark, Optional<PostedNotice> posted, FaultTimer timer) {
+    private static boolean isNewFault(String mark, Optional<PostedNotice> posted, FaultTimer timer) {
         if (posted.filter(old -> old.wasCalledFor(mark)).isPresent()) {
             return false;
         }
@@ -116,7 +116,8 @@ final class FaultEscalator {
                 .ifPresent(old -> notifier.save(old.withEndedFaults(fault::isOver, timer::isLongGone)));
         var posted = notifier.findNotice(topic);
         var lasting = timer.lastingFaults(fault);
-        var news = lasting.stream().filter(mark -> isNews(mark, posted, timer)).toList();
+        var news =
+                lasting.stream().filter(mark -> isNewFault(mark, posted, timer)).toList();
         var isMuted = round.muted().test(topic);
         var subject = new FaultToExplain(topic, fault, isMuted ? List.of() : news, timer.dueSince(fault, news));
         var open = posted.filter(PostedNotice::isOpen);

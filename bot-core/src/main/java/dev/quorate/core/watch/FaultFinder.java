@@ -44,10 +44,10 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
     boolean canJudge(IncidentTopic topic) {
         var own = poll.findings().stream()
                 .filter(finding -> IncidentTopic.of(finding).equals(topic));
-        return showsAllOf(topic) || (hasClearHealth() && own.anyMatch(this::isCriticalElsewhere));
+        return coversTopic(topic) || (hasClearHealth() && own.anyMatch(this::isCriticalElsewhere));
     }
 
-    private boolean showsAllOf(IncidentTopic topic) {
+    private boolean coversTopic(IncidentTopic topic) {
         return topic.equals(IncidentTopic.MEMBERS)
                 || topic.equals(AlertText.OTHER)
                 || PollResult.areAllHealthy(poll.seen())
@@ -86,7 +86,7 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
 
     /// A run's thread speaks for itself. Of the notes, only the end of a certificate turns into an outage by waiting.
     static boolean countsAsFault(Finding finding) {
-        return (finding.matters() || CertificateExpiry.isDue(finding)) && !Findings.isOwnRun(finding);
+        return (finding.matters() || CertificateExpiry.isExpiringFinding(finding)) && !Findings.isOwnRun(finding);
     }
 
     private ActiveFault toFault(IncidentTopic topic, List<Finding> findings) {
@@ -119,7 +119,7 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
                 .map(finding -> finding.code().id() + "/" + finding.subject().word())
                 .sorted()
                 .collect(Collectors.joining(" "));
-        return new ActiveFault(marks, _ -> !showsAllOf(topic), signs, urgencyOf(topic, findings), false);
+        return new ActiveFault(marks, _ -> !coversTopic(topic), signs, urgencyOf(topic, findings), false);
     }
 
     /// A critical finding about the data is an alarm that stops all writes, or a loss.
@@ -144,13 +144,13 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
         poll.losses().forEach(loss -> marks.put(loss, Duration.ZERO));
         if (hasClearHealth() || !poll.planned().outage()) {
             findOutage().ifPresent(outage -> marks.put(outage, outageGracePeriod(outage)));
-            findFailed().forEach(host -> marks.put(host, gracePeriod(host)));
+            findFailedHosts().forEach(host -> marks.put(host, gracePeriod(host)));
         }
         var isLeftDown = hasClearHealth()
                 && !poll.planned().isExecuting()
                 && !poll.planned().down().isEmpty();
         return Optional.of(
-                new ActiveFault(marks, this::mayLast, changeSignature(), urgencyOf(marks.keySet()), isLeftDown));
+                new ActiveFault(marks, this::mayPersist, changeSignature(), urgencyOf(marks.keySet()), isLeftDown));
     }
 
     private Urgency urgencyOf(Set<String> marksOfMembers) {
@@ -176,7 +176,7 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
     }
 
     /// A member that the bot merely cannot see has no fault key, so that its death is still news.
-    private Set<String> findFailed() {
+    private Set<String> findFailedHosts() {
         var failed = PollResult.downHosts(poll.seen());
         failed.removeAll(poll.planned().down());
         poll.silentHosts(EndpointView.Silence.BOT_LATE).forEach(failed::remove);
@@ -184,7 +184,7 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
         return poll.isSilent() ? Set.of() : failed;
     }
 
-    private boolean mayLast(String mark) {
+    private boolean mayPersist(String mark) {
         if (!hasClearHealth()) {
             return !(poll.hasQuorumRead() && FaultKeys.isOutage(mark));
         }

@@ -68,7 +68,7 @@ final class IncidentNotifier {
     }
 
     /// The topics that have a notice, or an open incident.
-    Set<IncidentTopic> topics() {
+    Set<IncidentTopic> openTopics() {
         var topics = new HashSet<>(postedNotices().keySet());
         topics.addAll(incidents.openTopics());
         return topics;

@@ -96,7 +96,7 @@ final class IncidentText {
         return Report.of(rows)
                 .about(poll.findings().stream()
                         .filter(finding -> finding.matters()
-                                && !Findings.isFromSnapshots(finding)
+                                && !Findings.isAboutSnapshots(finding)
                                 && !(finding.subject() instanceof Subject.Host))
                         .map(finding -> finding.withCures(List.of()))
                         .toList())

@@ -208,7 +208,7 @@ public final class ScriptedClient implements ChatClient<String> {
     }
 
     @Override
-    public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
+    public Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since) {
         count("look", 60, 50);
         var fate = script.next("look");
         return switch (fate) {

@@ -90,7 +90,7 @@ public final class VirtualDispatcher {
         while (true) {
             var next = turns.values().stream().min(Instant::compareTo).orElse(NextTurn.NEVER);
             var entry = plan.isEmpty() ? NextTurn.NEVER : plan.getFirst().at();
-            var when = NextTurn.sooner(next, entry);
+            var when = NextTurn.earlierOf(next, entry);
             if (when.isAfter(end)) {
                 return;
             }

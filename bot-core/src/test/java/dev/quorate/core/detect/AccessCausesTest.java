@@ -94,10 +94,10 @@ final class AccessCausesTest {
 
     @Test
     void no_renewal_cures_an_authority_that_has_expired() {
-        assertThat(BlockingFindings.findForRenewal(
+        assertThat(BlockingFindings.findRenewalBlocker(
                         Ward.secured().file(2, Role.PEER, "expired").seen()))
                 .isEmpty();
-        assertThat(BlockingFindings.findForRenewal(
+        assertThat(BlockingFindings.findRenewalBlocker(
                         Ward.secured().file(2, Role.PEER_CA, "expired").seen()))
                 .hasValueSatisfying(
                         found -> assertThat(found.cures().getFirst().words()).contains("with its own key"));
@@ -105,10 +105,10 @@ final class AccessCausesTest {
 
     @Test
     void a_ca_file_that_was_replaced_stops_a_renewal_and_one_that_has_gained_a_second_ca_does_not() {
-        assertThat(BlockingFindings.findForRenewal(
+        assertThat(BlockingFindings.findRenewalBlocker(
                         Ward.secured().file(2, Role.CLIENT_CA, "new-ca").seen()))
                 .hasValueSatisfying(found -> assertThat(found.meaning()).contains("could split the members"));
-        assertThat(BlockingFindings.findForRenewal(
+        assertThat(BlockingFindings.findRenewalBlocker(
                         Ward.secured().file(2, Role.CLIENT_CA, "both-cas").seen()))
                 .isEmpty();
     }

@@ -76,13 +76,13 @@ final class MessageThrottleTest {
 
     private long heard(Account account, int times) {
         return IntStream.range(0, times)
-                .filter(_ -> throttle.admit(said(account), false) instanceof MessageThrottle.Yes)
+                .filter(_ -> throttle.admit(said(account), false) instanceof MessageThrottle.Admitted)
                 .count();
     }
 
     private long words(Account account, int times) {
         return IntStream.range(0, times)
-                .filter(_ -> throttle.admit(said(account), false) instanceof MessageThrottle.No(var word)
+                .filter(_ -> throttle.admit(said(account), false) instanceof MessageThrottle.Throttled(var word)
                         && word.isPresent())
                 .count();
     }

@@ -68,7 +68,7 @@ class EventNoticesTest {
             var before = RunProgress.of(entries.subList(0, count - 1));
             var now = RunProgress.of(entries.subList(0, count));
             var told = told(entries, count);
-            var abridged = ThreadNoticeFilter.abridge(event, before, now, AuditCheckpoint.EMPTY, told);
+            var abridged = ThreadNoticeFilter.abridgeForTerminal(event, before, now, AuditCheckpoint.EMPTY, told);
             assertThat(abridged)
                     .map(notice -> notice instanceof Notice.Abridged(var whole, _) ? whole : notice)
                     .isEqualTo(told);
@@ -82,7 +82,7 @@ class EventNoticesTest {
         var now = RunProgress.of(entries);
         var sealed = AuditCheckpoint.parse("7:" + "a".repeat(32) + ":" + "b".repeat(32))
                 .orElseThrow();
-        assertThat(shown(ThreadNoticeFilter.abridge(
+        assertThat(shown(ThreadNoticeFilter.abridgeForTerminal(
                         entries.getLast().event(), now, now, sealed, told(entries, entries.size()))))
                 .anyMatch(text -> text.contains(sealed.toShortText()));
     }

@@ -22,7 +22,7 @@ public record AlteredEtcd(EtcdPort etcd, UnaryOperator<EndpointView> change, Lon
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
         return hashes.apply(revision);
     }
 }

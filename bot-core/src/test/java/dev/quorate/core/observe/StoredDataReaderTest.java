@@ -54,8 +54,8 @@ final class StoredDataReaderTest {
     /// The stopped member's last write changed an old key.
     private record Hosts(SimulatedCluster cluster, Deque<Shared> logs) implements ForwardingHosts {
         @Override
-        public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
-            var read = (WalResult.Read) cluster.readLog(host, dataDirectory, deadline);
+        public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
+            var read = (WalResult.Read) cluster.readWal(host, dataDirectory, deadline);
             var stored = read.database().orElseThrow();
             var update = stored.newest().map(change -> new StoredChange(change.key(), change.revision(), 1));
             return new WalResult.Read(
@@ -65,7 +65,7 @@ final class StoredDataReaderTest {
         }
 
         @Override
-        public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        public Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
             return logs.remove();
         }
 

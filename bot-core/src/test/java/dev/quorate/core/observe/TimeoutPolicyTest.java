@@ -140,7 +140,7 @@ final class TimeoutPolicyTest {
         cluster.unreachable(3);
         change = view -> view.endpoint().equals(third) ? late(view) : view;
 
-        new Observer(clock).observe(clusterPorts, new Purpose.Answer(List.of(), seen -> seen));
+        new Observer(clock).observe(clusterPorts, new Purpose.ForAnswer(List.of(), seen -> seen));
 
         assertThat(tries).hasSize(1);
         assertThat(visits).hasValue(1);
@@ -152,7 +152,7 @@ final class TimeoutPolicyTest {
         change = view -> isTry(1, view) ? late(view) : view;
 
         var health = new Observer(clock)
-                .observe(clusterPorts, new Purpose.Answer(List.of(), seen -> seen))
+                .observe(clusterPorts, new Purpose.ForAnswer(List.of(), seen -> seen))
                 .health();
 
         assertThat(((ClusterHealth.Clear) health).quorum().healthy()).isEqualTo(3);
@@ -165,7 +165,7 @@ final class TimeoutPolicyTest {
         change = view -> timeouts.getAndDecrement() > 0 ? late(view) : view;
 
         assertThat(new Observer(clock)
-                        .observe(clusterPorts, new Purpose.Answer(List.of(), seen -> seen))
+                        .observe(clusterPorts, new Purpose.ForAnswer(List.of(), seen -> seen))
                         .health())
                 .isInstanceOf(ClusterHealth.Clear.class);
     }

@@ -113,7 +113,7 @@ final class VitalsReaderTest {
         }
 
         @Override
-        public List<Snapshot> snapshots() {
+        public List<Snapshot> listSnapshots() {
             return List.of();
         }
 

@@ -87,7 +87,7 @@ final class QuorumPictureTest {
                     var x = axis.toX(AT.plusSeconds(second));
                     assertThat(canvas.pixelAt(x, y))
                             .as("%s", memberState)
-                            .isEqualTo(memberState.paint().colorAt(x, y));
+                            .isEqualTo(memberState.fillStyle().colorAt(x, y));
                 });
     }
 

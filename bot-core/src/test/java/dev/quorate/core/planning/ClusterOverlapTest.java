@@ -44,7 +44,7 @@ final class ClusterOverlapTest {
     @Test
     void clones_that_share_all_but_their_boot_ids_are_apart() {
         assertThat(of(down(_ -> {}), down(host -> host.bootId += "'"), ELSEWHERE))
-                .isEqualTo(new ClusterOverlap.Apart());
+                .isEqualTo(new ClusterOverlap.Distinct());
     }
 
     @Test
@@ -54,14 +54,15 @@ final class ClusterOverlapTest {
             host.wal = host.wal.map(log -> new HostView.WalIdentity(log.member(), new ClusterId(7)));
         });
 
-        assertThat(of(down(_ -> {}), events, new Url("http", "10.0.1.1", 2381))).isEqualTo(new ClusterOverlap.Apart());
+        assertThat(of(down(_ -> {}), events, new Url("http", "10.0.1.1", 2381)))
+                .isEqualTo(new ClusterOverlap.Distinct());
     }
 
     @Test
     void a_cluster_that_lost_every_disk_does_not_wait_for_a_stranger() {
         var stranger = withoutLogin().host(4, host -> host.bootId += "'");
 
-        assertThat(of(down(SceneHost::wiped), stranger, ELSEWHERE)).isEqualTo(new ClusterOverlap.Apart());
+        assertThat(of(down(SceneHost::wiped), stranger, ELSEWHERE)).isEqualTo(new ClusterOverlap.Distinct());
     }
 
     @Test
@@ -72,7 +73,7 @@ final class ClusterOverlapTest {
                         down(_ -> {}).host(4, spare),
                         down(host -> host.bootId += "'").host(4, spare),
                         ELSEWHERE))
-                .isEqualTo(new ClusterOverlap.Apart());
+                .isEqualTo(new ClusterOverlap.Distinct());
     }
 
     @Test

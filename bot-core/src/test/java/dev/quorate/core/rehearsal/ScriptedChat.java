@@ -63,7 +63,7 @@ public final class ScriptedChat implements ChatPort.Live {
     }
 
     @Override
-    public synchronized void tell(Place place, Notice notice) {
+    public synchronized void showNotice(Place place, Notice notice) {
         told.add(new Told(place, notice instanceof Notice.Abridged(var whole, _) ? whole : notice));
         notifyAll();
     }

@@ -185,12 +185,12 @@ public final class SimulatedCluster extends RehearsalCluster {
         Fault.KILL.inject(world.host(number));
         world.host(number).data =
                 Optional.of(Optional.ofNullable(known.get(log)).orElseThrow().copy(clock.now()));
-        world.settle();
+        world.runUntilStable();
     }
 
     synchronized void inject(Fault fault, int number) {
         fault.inject(world.host(number));
-        world.settle();
+        world.runUntilStable();
         databaseControls.finishPendingWork();
     }
 
@@ -208,7 +208,7 @@ public final class SimulatedCluster extends RehearsalCluster {
 
     public synchronized void raise(Alarm alarm) {
         world.agreed.alarms = SimulatedMemberData.appendDistinct(world.agreed.alarms, alarm);
-        world.settle();
+        world.runUntilStable();
     }
 
     /// Queues a mishap for the next changing action. Several mishaps apply to the next actions in turn.
@@ -258,7 +258,7 @@ public final class SimulatedCluster extends RehearsalCluster {
         }
         majority.stream().map(world::host).filter(SimulatedHost::isAboutToStart).forEach(world::start);
         world.raft.electAndReplicate();
-        world.settle();
+        world.runUntilStable();
     }
 
     /// The least failure tolerance that the voters ever had.
@@ -292,7 +292,7 @@ public final class SimulatedCluster extends RehearsalCluster {
         world.leader()
                 .or(() -> world.raft.peersOf(world.agreed).stream().findFirst())
                 .ifPresent(via -> world.raft.propose(change, via));
-        world.settle();
+        world.runUntilStable();
     }
 
     private void recordState() {

@@ -39,7 +39,7 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
             quota = quotaBytes;
             world.hosts.forEach(host -> host.data.ifPresent(data -> logs.merge(data, historyBytes, Math::max)));
             world.endpoints().forEach(url -> setFileSize(url.address(), live + history + freeBytes));
-            raiseIfFull();
+            raiseNoSpaceIfFull();
         }
     }
 
@@ -148,7 +148,7 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
     void finishPendingWork() {
         if (isReplaying) {
             isReplaying = false;
-            raiseIfFull();
+            raiseNoSpaceIfFull();
         }
         super.finishPendingWork();
     }

@@ -43,7 +43,7 @@ public final class SimulatedMachines {
             host.reloadSystemd();
             Fault.WIPE.inject(host);
         }
-        world.settle();
+        world.runUntilStable();
     }
 
     /// See `SimulatedRaft.isAtWorst`.
@@ -53,12 +53,12 @@ public final class SimulatedMachines {
 
     public void cutOff(int number) {
         world.host(number).isCutOff = true;
-        world.settle();
+        world.runUntilStable();
     }
 
     public void reconnect(int number) {
         world.host(number).isCutOff = false;
-        world.settle();
+        world.runUntilStable();
     }
 
     public boolean hasPower(int number) {
@@ -115,7 +115,7 @@ public final class SimulatedMachines {
 
     /// A client writes a key to each cluster that has a leader. Returns the writes that were acknowledged.
     public List<Integer> write() {
-        cluster.databases().raiseIfFull();
+        cluster.databases().raiseNoSpaceIfFull();
         return world.raft.leaders().stream()
                 .filter(leader -> leader.data.alarms.isEmpty())
                 .map(leader -> {

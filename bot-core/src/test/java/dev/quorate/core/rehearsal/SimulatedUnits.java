@@ -32,7 +32,7 @@ public final class SimulatedUnits {
     public void crash(int number) {
         var host = world.hosts.get(number - 1);
         on(host).restart(host);
-        world.settle();
+        world.runUntilStable();
     }
 
     private SimulatedDependentUnit on(SimulatedHost host) {

@@ -50,6 +50,6 @@ final class SurvivorsTest {
     }
 
     private WalResult read(int number) {
-        return cluster.readLog(new Address("10.0.1." + number), "/var/lib/etcd2", Duration.ofSeconds(1));
+        return cluster.readWal(new Address("10.0.1." + number), "/var/lib/etcd2", Duration.ofSeconds(1));
     }
 }

@@ -100,7 +100,7 @@ final class ElectionTimeoutTest {
         }
 
         @Override
-        public List<Snapshot> snapshots() {
+        public List<Snapshot> listSnapshots() {
             return List.of();
         }
 

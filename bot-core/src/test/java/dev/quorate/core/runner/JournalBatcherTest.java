@@ -118,7 +118,7 @@ final class JournalBatcherTest {
         }
 
         @Override
-        public Slice cutSlice() {
+        public Slice takeSlice() {
             var slice = new Slice("f.log", cut, lines.size(), lines.size() - (long) cut, 0, "");
             cut = lines.size();
             return slice;

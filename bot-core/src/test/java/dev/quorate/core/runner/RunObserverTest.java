@@ -87,7 +87,7 @@ final class RunObserverTest {
         clock.advance(Duration.ofMinutes(1));
         assertThat(visitsBefore(runObserver, Mark.forward(2))).isEqualTo("10.0.1.2");
         var last = Mark.forward(plan.steps().size());
-        runObserver.moveTo(plan.step(last.step()));
+        runObserver.moveToStep(plan.step(last.step()));
         assertThat(visitsBefore(runObserver, last)).isEqualTo("10.0.1.3");
         assertThat(visitsBefore(runObserver, last)).isEmpty();
     }

@@ -3,7 +3,7 @@ package dev.quorate.deploy.ansible;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.deploy.yaml.PasteDamage;
+import dev.quorate.deploy.yaml.PasteDamageCheck;
 import dev.quorate.deploy.yaml.ThirdPartyYamlReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +91,7 @@ final class InventoryFiles {
         if (text.startsWith(ENCRYPTED) || fileName(file).endsWith(".toml")) {
             throw needsAnsibleError(file, text.startsWith(ENCRYPTED) ? "is encrypted" : "is TOML");
         }
-        var pasted = PasteDamage.findPasteFlaw(text);
+        var pasted = PasteDamageCheck.findPasteFlaw(text);
         if (pasted.isPresent()) {
             throw errorForFlaw(file, pasted.get());
         }
@@ -169,7 +169,7 @@ final class InventoryFiles {
             }
             var bytes = Files.readAllBytes(file);
             var wide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe;
-            return PasteDamage.withoutByteOrderMark(
+            return PasteDamageCheck.withoutByteOrderMark(
                     new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
         } catch (IOException _) {
             throw new InventoryException(file + " cannot be read. Check its owner and mode, or use sudo.");
@@ -188,7 +188,7 @@ final class InventoryFiles {
         try {
             return ThirdPartyYamlReader.read(text, ThirdPartyYamlReader.DuplicateKeys.LAST_WINS);
         } catch (ThirdPartyYamlReader.MalformedException e) {
-            throw PasteDamage.findIndentingTab(text)
+            throw PasteDamageCheck.findIndentingTab(text)
                     .map(tab -> errorForFlaw(file, tab))
                     .orElseGet(() -> new InventoryException(
                             file + (e.line().isPresent() ? ":" + e.line().getAsInt() : "")
@@ -196,7 +196,7 @@ final class InventoryFiles {
         }
     }
 
-    private static InventoryException errorForFlaw(Path file, PasteDamage.Flaw flaw) {
+    private static InventoryException errorForFlaw(Path file, PasteDamageCheck.Flaw flaw) {
         return new InventoryException(file + ":" + flaw.line() + ": " + flaw.what() + "; " + flaw.instead());
     }
 

@@ -75,7 +75,7 @@ public final class ClusterDiagnosisCheck {
         var details = Set.of(Detail.ALL_STORED_DATA, Detail.VITALS);
         var detailed = observer.observe(cluster, new Purpose.MoreDetails(seen), details)
                 .with(lineageOf(seen.name()));
-        var planner = new PlanFactory(Runbooks.all()).forAdvice(cluster, clock, Purpose.Effort.LIGHT);
+        var planner = new PlanFactory(Runbooks.all()).plannerForAdvice(cluster, clock, Purpose.Effort.LIGHT);
         var findings = new Advisor(planner, detailed).advise().findings();
         var lines = new ArrayList<>(new ClusterWarnings(detailed, findings).lines());
         lines.addAll(new RepairReadinessCheck(seen)

@@ -47,7 +47,7 @@ record ClusterWarnings(ClusterState seen, List<Finding> findings) {
     }
 
     private Optional<CheckLine> checkOwnClock() {
-        var hosts = ClockSkewDetector.findOnlyOffBot(seen);
+        var hosts = ClockSkewDetector.findSkewedOnlyFromBot(seen);
         var what = "the clock on " + Amounts.list(hosts) + " differs from this machine's";
         return hosts.isEmpty()
                 ? Optional.empty()

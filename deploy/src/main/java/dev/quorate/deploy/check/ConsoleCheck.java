@@ -39,7 +39,7 @@ final class ConsoleCheck {
 
     private static CheckLine checkSocket(Path socket) {
         var name = "console " + socket;
-        var folder = StoreCheck.nearestExisting(Objects.requireNonNullElse(socket.getParent(), Path.of("/")));
+        var folder = StoreCheck.nearestExistingPath(Objects.requireNonNullElse(socket.getParent(), Path.of("/")));
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
             return CheckLine.fail(
                     name + ": " + folder + " is not a directory that " + System.getProperty("user.name") + " can write",

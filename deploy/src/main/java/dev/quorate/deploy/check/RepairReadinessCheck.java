@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.plan.Readiness;
 import dev.quorate.core.planning.RepairPreflight;
-import dev.quorate.core.planning.RepairPreflight.Case;
 import dev.quorate.core.planning.RepairPreflight.Repair;
+import dev.quorate.core.planning.RepairPreflight.ScenarioResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,24 +16,24 @@ import java.util.stream.Collectors;
 record RepairReadinessCheck(ClusterState seen) {
     List<CheckLine> toLines(RepairPreflight.Result result) {
         return switch (result) {
-            case RepairPreflight.Managed(var manager) ->
+            case RepairPreflight.ManagedElsewhere(var manager) ->
                 List.of(CheckLine.warn(
-                        prefix("no repair was tried, because " + manager.word() + " manages the members"),
+                        withPrefix("no repair was tried, because " + manager.word() + " manages the members"),
                         "practice the repairs in the manual of " + manager.word()));
             case RepairPreflight.NoLogin _ ->
                 List.of(CheckLine.warn(
-                        prefix("no repair was tried, because the cluster has no `ssh`; a repair prints commands for"
+                        withPrefix("no repair was tried, because the cluster has no `ssh`; a repair prints commands for"
                                 + " you"),
                         "add `ssh` if Quorate should run them"));
-            case RepairPreflight.TooSlow _ ->
+            case RepairPreflight.BotTooSlow _ ->
                 List.of(CheckLine.warn(
-                        prefix("no repair was tried, because my own machine is too slow"), SlowBotDetector.CURE));
+                        withPrefix("no repair was tried, because my own machine is too slow"), SlowBotDetector.CURE));
             case RepairPreflight.NoQuorum _ ->
                 List.of(CheckLine.warn(
-                        prefix("no repair was tried, because the members cannot be listed"),
+                        withPrefix("no repair was tried, because the members cannot be listed"),
                         "run `quorate health " + seen.name() + "`"));
             case RepairPreflight.Refused(var refusal) ->
-                List.of(CheckLine.fail(prefix("every plan would be refused. " + refusal.why()), refusal.instead()));
+                List.of(CheckLine.fail(withPrefix("every plan would be refused. " + refusal.why()), refusal.instead()));
             case RepairPreflight.Checked checked -> describeRepairs(checked);
         };
     }
@@ -49,21 +49,21 @@ record RepairReadinessCheck(ClusterState seen) {
                 lines.add(describeRepair(repair, cases));
             } else if (repair == Repair.REPLACE) {
                 lines.add(CheckLine.warn(
-                        prefix("`replace member` needs three voters; with " + voters
+                        withPrefix("`replace member` needs three voters; with " + voters
                                 + ", one failure stops the cluster"),
                         "add members; until then only `recover cluster` and `restore cluster` can repair it"));
             }
         }
         if (checked.health().healthyVoters().size() < voters) {
             lines.add(CheckLine.warn(
-                    prefix("the preflight checks are not complete while a voter is down"),
+                    withPrefix("the preflight checks are not complete while a voter is down"),
                     "run `quorate health " + seen.name() + "`"));
         }
         return lines;
     }
 
-    private CheckLine describeRepair(Repair repair, List<Case> cases) {
-        var results = cases.stream().map(Case::readiness).toList();
+    private CheckLine describeRepair(Repair repair, List<ScenarioResult> cases) {
+        var results = cases.stream().map(ScenarioResult::readiness).toList();
         var obstacles =
                 results.stream().flatMap(one -> one.obstacles().stream()).toList();
         var untried = results.stream().flatMap(one -> one.untried().stream()).toList();
@@ -72,21 +72,21 @@ record RepairReadinessCheck(ClusterState seen) {
             var failing =
                     cases.stream().filter(one -> !one.readiness().isReady()).toList();
             return CheckLine.fail(
-                    prefix(describeOutcome(repair, "not work", failing) + ". " + all.causes()), all.cures());
+                    withPrefix(describeOutcome(repair, "not work", failing) + ". " + all.causes()), all.cures());
         }
         if (repair == Repair.RESTORE && seen.snapshot().isEmpty()) {
             return CheckLine.warn(
-                    prefix("`restore cluster` has no snapshot to restore; the hosts are ready for one"),
+                    withPrefix("`restore cluster` has no snapshot to restore; the hosts are ready for one"),
                     "say " + BotCommand.SAVE_SNAPSHOT + " in a room of " + seen.name());
         }
         if (untried.isEmpty()) {
-            return CheckLine.ok(prefix(describeOutcome(repair, "work", cases)));
+            return CheckLine.ok(withPrefix(describeOutcome(repair, "work", cases)));
         }
         var what = describeOutcome(repair, "probably work", cases) + ". " + untried.getFirst();
-        return CheckLine.warn(prefix(what), "try that by hand");
+        return CheckLine.warn(withPrefix(what), "try that by hand");
     }
 
-    private String describeOutcome(Repair repair, String work, List<Case> cases) {
+    private String describeOutcome(Repair repair, String work, List<ScenarioResult> cases) {
         var hosts = cases.stream().flatMap(one -> one.host().stream()).sorted().collect(Collectors.joining(", "));
         var snapshot = seen.snapshot().map(newest -> " from " + newest.fileName());
         return switch (repair) {
@@ -96,7 +96,7 @@ record RepairReadinessCheck(ClusterState seen) {
         };
     }
 
-    private String prefix(String words) {
+    private String withPrefix(String words) {
         return "preflight of " + seen.name() + ": " + words;
     }
 }

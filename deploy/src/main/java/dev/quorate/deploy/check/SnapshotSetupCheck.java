@@ -22,7 +22,7 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
 
     List<CheckLine> run() throws InterruptedException {
         var lines = new ArrayList<CheckLine>();
-        lines.add(CheckLine.ok(prefix(
+        lines.add(CheckLine.ok(withPrefix(
                 describeSchedule(wiring.cluster().snapshots().orElseThrow().schedule()))));
         checkRestoreTools().ifPresent(lines::add);
         try {
@@ -31,7 +31,7 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
                 lines.add(checkOffSite(storage.get()));
             }
         } catch (IOException e) {
-            lines.add(CheckLine.fail(prefix(IoErrorText.describe(e)), "correct `key-file` under `copy-to`"));
+            lines.add(CheckLine.fail(withPrefix(IoErrorText.describe(e)), "correct `key-file` under `copy-to`"));
         }
         return lines;
     }
@@ -51,21 +51,21 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
             return Optional.empty();
         }
         if (version.get().generation() == Generation.V2) {
-            return Optional.of(CheckLine.fail(prefix("etcd 2 has none"), "remove `snapshots` from this cluster"));
+            return Optional.of(CheckLine.fail(withPrefix("etcd 2 has none"), "remove `snapshots` from this cluster"));
         }
         return Optional.of(wiring.etcdPrograms()
                 .findToolset(version.get())
-                .map(toolset ->
-                        CheckLine.ok(prefix("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))
+                .map(toolset -> CheckLine.ok(
+                        withPrefix("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))
                 .orElseGet(() -> CheckLine.warn(
-                        prefix(EtcdPrograms.describeMissing(version.get()) + ", so they are only read"),
+                        withPrefix(EtcdPrograms.describeMissing(version.get()) + ", so they are only read"),
                         "unpack that release of etcd into a folder, and name it in `drill-with`")));
     }
 
     private CheckLine checkOffSite(EncryptedStorage storage) {
         try {
             var copies = storage.list(Cancellation.NEVER).size();
-            var works = prefix(storage.name() + " can be written and read, and holds "
+            var works = withPrefix(storage.name() + " can be written and read, and holds "
                     + Amounts.count(copies, "snapshot")
                     + (storage.storage() instanceof S3FileStorage s3
                             ? "; credentials from " + s3.bucket().credentials().describeSource()
@@ -77,12 +77,12 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
                     .orElseGet(() -> CheckLine.ok(works));
         } catch (IOException e) {
             return CheckLine.fail(
-                    prefix(storage.name() + " does not work: " + IoErrorText.describe(e)),
+                    withPrefix(storage.name() + " does not work: " + IoErrorText.describe(e)),
                     e instanceof ConnectionBlocked blocked ? blocked.advice() : "repair it, or correct `copy-to`");
         }
     }
 
-    private String prefix(String words) {
+    private String withPrefix(String words) {
         return "snapshots of " + seen.name() + ": " + words;
     }
 }

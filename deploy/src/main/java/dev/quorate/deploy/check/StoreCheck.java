@@ -20,14 +20,14 @@ final class StoreCheck {
 
     static List<CheckLine> run(StoreSettings store) {
         return switch (store) {
-            case StoreSettings.Sqlite(var file) -> checkSqlite(file, nearestExisting(store.folder()));
+            case StoreSettings.Sqlite(var file) -> checkSqlite(file, nearestExistingPath(store.folder()));
             case StoreSettings.Postgresql postgresql -> checkPostgresql(postgresql);
         };
     }
 
     /// The disk for snapshots, also before the bot has made its folder.
     static Disk snapshotDisk(StoreSettings store) {
-        return new StoreDisk(nearestExisting(store.folder()));
+        return new StoreDisk(nearestExistingPath(store.folder()));
     }
 
     private static List<CheckLine> checkPostgresql(StoreSettings.Postgresql store) {
@@ -45,7 +45,7 @@ final class StoreCheck {
                     "store: anybody who can write to the database can ask and approve as any person",
                     "set store-key-file, with the same key for all bots; create a key with `openssl rand -hex 32`"));
         }
-        lines.add(checkSpace(nearestExisting(store.folder())));
+        lines.add(checkSpace(nearestExistingPath(store.folder())));
         return lines;
     }
 
@@ -103,7 +103,7 @@ final class StoreCheck {
                 : CheckLine.ok(what);
     }
 
-    static Path nearestExisting(Path folder) {
+    static Path nearestExistingPath(Path folder) {
         var found = folder;
         while (!Files.exists(found) && found.getParent() != null) {
             found = found.getParent();

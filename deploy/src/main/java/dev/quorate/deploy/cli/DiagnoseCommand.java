@@ -42,6 +42,6 @@ public record DiagnoseCommand(ObservationOptions call, Optional<String> member, 
         if (named.filter(word -> !Address.isValid(word)).isPresent()) {
             return streams.usageError("MEMBER is a name, an address or a hex id, such as 10.0.1.2.");
         }
-        return new StandaloneQuestion(new DiagnoseQuestion(), named.map(Target::new), call, clock, streams).run();
+        return new StandaloneQuestionRunner(new DiagnoseQuestion(), named.map(Target::new), call, clock, streams).run();
     }
 }

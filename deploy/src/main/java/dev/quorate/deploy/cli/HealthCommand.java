@@ -25,6 +25,6 @@ record HealthCommand(ObservationOptions call, Clock clock, CommandOutput streams
 
     @Override
     public int run() throws InterruptedException, SetupException {
-        return new StandaloneQuestion(new HealthQuestion(), Optional.empty(), call, clock, streams).run();
+        return new StandaloneQuestionRunner(new HealthQuestion(), Optional.empty(), call, clock, streams).run();
     }
 }

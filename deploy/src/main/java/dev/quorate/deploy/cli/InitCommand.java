@@ -54,12 +54,12 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
         var setup =
                 new SetupWizard(config, config.equals(Usage.CONFIG), setupChoices(), System.getenv(), streams.dialog());
         streams.print(List.of("Looking for etcd ..."));
-        var result = setup.write(discoveryHints(), clock);
+        var result = setup.write(connectionOptions(), clock);
         var read = ConfigurationFile.read(config);
         var check = new CheckCommand(Optional.of(config), List.of(), false, clock, streams);
         // Skips premature findings: the hosts do not have the new key yet, and the service creates the console's
         // folder.
-        check.print(check.runChecks(withoutLogins(read, result.tunneled()), Optional.empty()).stream()
+        check.print(check.runChecks(withoutSshLogins(read, result.tunneled()), Optional.empty()).stream()
                 .filter(finding -> !finding.what().startsWith("host ")
                         && !(result.forService() && finding.what().startsWith("console ")))
                 .toList());
@@ -67,7 +67,7 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                 describeNextSteps(result, config, given.get(SSH_USER).isPresent()));
     }
 
-    private ConnectionOptions discoveryHints() {
+    private ConnectionOptions connectionOptions() {
         var connectionOptions = EtcdOptions.parse(given);
         return given.get(ENDPOINT)
                 .filter(word -> !word.isEmpty())
@@ -85,7 +85,7 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                 given.get(TUNNEL));
     }
 
-    private static Configuration withoutLogins(Configuration read, boolean tunneled) {
+    private static Configuration withoutSshLogins(Configuration read, boolean tunneled) {
         var clusters = read.clusters().stream()
                 .filter(_ -> !tunneled)
                 .map(one -> new ClusterSettings(one.inventory(), one.tls(), one.auth(), Optional.empty(), Map.of()))

@@ -30,7 +30,7 @@ record RecordRestoreCommand(Arguments given, CommandOutput streams) implements C
     public int run() {
         var backup = new StoreBackup(Arguments.parsePath(given.get(FILE).orElseThrow()));
         var store = ConfigurationFile.readStore(given.configFile());
-        if (!backup.exists()) {
+        if (!backup.hasSqliteHeader()) {
             return streams.fail("I restored nothing: " + backup.file()
                     + " is not a backup that you can read. Name a file that `quorate record backup` wrote.");
         }

@@ -10,7 +10,7 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.ExportVerifier;
-import dev.quorate.deploy.store.StoreRollback;
+import dev.quorate.deploy.store.StoreRollbackCheck;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.StoreBackup;
@@ -45,7 +45,7 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
                             audit -> printResult("the record", verifyRecord(audit, witness), rollbackWarning(audit)));
         }
         var file = Arguments.parsePath(given.requireOperand(FILE));
-        return new StoreBackup(file).exists()
+        return new StoreBackup(file).hasSqliteHeader()
                 ? verifyBackup(file, witness)
                 : printResult(file.toString(), ExportVerifier.verify(file, witness), oldCheckpointCaveat(witness));
     }
@@ -69,8 +69,8 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
 
     /// Returns a warning if the store is an older copy, which matches its hashes too.
     private String rollbackWarning(SqlAuditRecord audit) {
-        var bookmark = StoreRollback.bookmarkFor(ConfigurationFile.readStore(given.configFile()));
-        return StoreRollback.findEvidence(audit, bookmark, Optional.empty())
+        var bookmark = StoreRollbackCheck.bookmarkFor(ConfigurationFile.readStore(given.configFile()));
+        return StoreRollbackCheck.findEvidence(audit, bookmark, Optional.empty())
                 .map(evidence -> ". But the record has gone back in time. " + evidence)
                 .orElse("");
     }

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
@@ -90,9 +90,9 @@ final class RehearsalBot implements AutoCloseable {
     }
 
     /// Lets a member die before the eyes of the watch. The console opens once the room has been told.
-    void start() throws CannotListen, InterruptedException {
+    void start() throws ListenException, InterruptedException {
         site.map(WebSite::routes).ifPresent(routes::set);
-        site.map(WebSite::entrance).ifPresent(engine::connect);
+        site.map(WebSite::signInLinks).ifPresent(engine::connect);
         engine.connect(List.of(console));
         engine.recover();
         engine.watch().runOneRound();
@@ -107,7 +107,7 @@ final class RehearsalBot implements AutoCloseable {
 
     /// A new link that signs alice in. Empty if there is no page.
     Optional<String> signInLink() {
-        return site.map(page -> page.entrance().createLink(account("alice"), ROOM));
+        return site.map(page -> page.signInLinks().createLink(account("alice"), ROOM));
     }
 
     /// A sandbox may forbid ports, and the story can do without the page.

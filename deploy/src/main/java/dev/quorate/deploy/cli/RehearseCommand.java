@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.chat.console.client.IncidentReader;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
@@ -136,7 +136,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
             }
             printLink(bot);
             return scenario.play(bot);
-        } catch (CannotListen e) {
+        } catch (ListenException e) {
             return streams.fail(String.valueOf(e.getMessage()));
         }
     }

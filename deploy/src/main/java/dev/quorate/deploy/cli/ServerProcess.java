@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.chat.console.SighupHandler;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
@@ -73,7 +73,7 @@ final class ServerProcess {
     /// Returns only if the bot could not start or its disk failed. Otherwise the bot runs until the process ends.
     int run() throws InterruptedException {
         JavaLoggingBridge.redirect();
-        SystemdWatchdog.of(System.getenv(), web.pulse()).ifPresent(watchdog -> watchdog.start(clock));
+        SystemdWatchdog.of(System.getenv(), web.processHealth()).ifPresent(watchdog -> watchdog.start(clock));
         try {
             serveUnlessStopped();
             if (leadership.isStopped()) {
@@ -81,14 +81,14 @@ final class ServerProcess {
             }
             exit.set(ExitCode.BAD);
             return ExitCode.BAD;
-        } catch (CannotListen | StartupException | StoreException e) {
+        } catch (ListenException | StartupException | StoreException e) {
             LOG.debug("the bot did not start", e);
             return commandOutput.fail(String.valueOf(e.getMessage()));
         }
     }
 
     /// A signal during startup closes resources that startup uses. The resulting exceptions are ignored.
-    private void serveUnlessStopped() throws CannotListen, InterruptedException {
+    private void serveUnlessStopped() throws ListenException, InterruptedException {
         var hook = new Thread(this::stop, "stop");
         Runtime.getRuntime().addShutdownHook(hook);
         if (!SighupHandler.install(this::reload)) {
@@ -98,7 +98,7 @@ final class ServerProcess {
         reloadSocket.listen(this::reload);
         try {
             serve();
-        } catch (CannotListen | InterruptedException | RuntimeException | Error e) {
+        } catch (ListenException | InterruptedException | RuntimeException | Error e) {
             if (!leadership.isStopped()) {
                 Runtime.getRuntime().removeShutdownHook(hook);
                 reloadSocket.close();
@@ -107,11 +107,11 @@ final class ServerProcess {
         }
     }
 
-    private void serve() throws CannotListen, InterruptedException {
+    private void serve() throws ListenException, InterruptedException {
         do {
             try {
                 leadership.run();
-            } catch (CannotListen | InterruptedException | RuntimeException e) {
+            } catch (ListenException | InterruptedException | RuntimeException e) {
                 if (!leadership.isStopped() && !revertConfiguration(e)) {
                     throw e;
                 }
@@ -122,12 +122,12 @@ final class ServerProcess {
     /// Reverts to the previous configuration if a valid file names something that cannot be opened, so that the open
     /// runs are not left without a bot.
     private synchronized boolean revertConfiguration(Exception cause) {
-        var before = reloads.giveUp(configuration, String.valueOf(cause.getMessage()));
+        var before = reloads.abandonReload(configuration, String.valueOf(cause.getMessage()));
         if (before.isEmpty()) {
             return false;
         }
         LOG.error("not reloaded, the configuration from before goes on: {}", cause.getMessage());
-        leadership.handOver();
+        leadership.stopForReload();
         reloaded = reloaded.or(() -> before);
         return true;
     }
@@ -164,7 +164,7 @@ final class ServerProcess {
         LOG.info("reloading {}", file);
         var outcome = reloads.beginReload(read);
         reloaded = Optional.of(read);
-        leadership.handOver();
+        leadership.stopForReload();
         serving.interrupt();
         return outcome;
     }

@@ -108,14 +108,14 @@ final class PagingSection {
 
     private static SecretFile readUrlFile(YamlField field) {
         var file = SecretFile.of(field, "/etc/quorate/heartbeat-url");
-        if (Files.isRegularFile(file.path()) && !holdsUrl(file)) {
+        if (Files.isRegularFile(file.path()) && !containsValidUrl(file)) {
             field.recordError(
                     file.path() + " does not hold a URL without a login; put one into it, such as " + HEARTBEAT);
         }
         return file;
     }
 
-    private static boolean holdsUrl(SecretFile file) {
+    private static boolean containsValidUrl(SecretFile file) {
         try {
             return HeartbeatUrl.parse(file.read()).isPresent();
         } catch (IOException _) {

@@ -23,7 +23,9 @@ record EffectiveUnit(
     static EffectiveUnit of(SystemdUnit unit) {
         var effectiveUnit = computeOnHost(unit);
         var containerRun = effectiveUnit.findContainerRun();
-        return containerRun.map(run -> effectiveUnit.enterContainer(run, unit)).orElse(effectiveUnit);
+        return containerRun
+                .map(run -> effectiveUnit.asSeenInContainer(run, unit))
+                .orElse(effectiveUnit);
     }
 
     private static EffectiveUnit computeOnHost(SystemdUnit unit) {
@@ -49,7 +51,7 @@ record EffectiveUnit(
 
     /// Only what is handed into a container reaches etcd. What holds the data need not be a path, so each source
     /// counts as one.
-    private EffectiveUnit enterContainer(ContainerRun run, SystemdUnit unit) {
+    private EffectiveUnit asSeenInContainer(ContainerRun run, SystemdUnit unit) {
         var variables = new TreeMap<String, String>();
         run.values("--env-host").forEach(_ -> variables.putAll(environment));
         run.values("--env-file").forEach(_ -> variables.putAll(unit.variables()));

@@ -39,13 +39,13 @@ public record HostFileLinter(List<LiveCluster> clusters) {
                     report.warn("its settings in " + path + " were not checked", "name that file too");
                 }
             }
-            var own = environmentFiles.stream().filter(file -> isPartOf(file, unit, environmentFiles));
+            var own = environmentFiles.stream().filter(file -> belongsToUnit(file, unit, environmentFiles));
             checkUnit(unit.withEnvironmentFiles(own.toList()), report);
         }
         for (var file : environmentFiles) {
             var report = new LintReport(file.label(), lines);
             file.checkSyntax(report);
-            if (units.stream().noneMatch(unit -> isPartOf(file, unit, environmentFiles))) {
+            if (units.stream().noneMatch(unit -> belongsToUnit(file, unit, environmentFiles))) {
                 checkUnit(file.toStandaloneUnit(), report);
             }
         }
@@ -53,7 +53,7 @@ public record HostFileLinter(List<LiveCluster> clusters) {
     }
 
     /// Files with the same name belong to different hosts, so each is checked alone.
-    private static boolean isPartOf(EnvironmentFile file, SystemdUnit unit, List<EnvironmentFile> all) {
+    private static boolean belongsToUnit(EnvironmentFile file, SystemdUnit unit, List<EnvironmentFile> all) {
         var namesakes = all.stream().filter(other -> other.name().equals(file.name()));
         return unit.environmentFiles().stream().anyMatch(file::isNamedBy) && namesakes.count() == 1;
     }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.deploy.check.CheckLine;
-import dev.quorate.deploy.yaml.PasteDamage;
+import dev.quorate.deploy.yaml.PasteDamageCheck;
 import dev.quorate.deploy.yaml.ThirdPartyYamlReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,7 +33,7 @@ record HostFileReader(Path path) {
                 return reportUnreadable("is larger than 1 MiB", "name a file that sets up etcd");
             }
             return Files.isRegularFile(path)
-                    ? parse(PasteDamage.withoutByteOrderMark(readText()))
+                    ? parse(PasteDamageCheck.withoutByteOrderMark(readText()))
                     : reportUnreadable("there is no such file", "name a file");
         } catch (CharacterCodingException e) {
             return reportUnreadable(
@@ -44,7 +44,7 @@ record HostFileReader(Path path) {
     }
 
     private ParsedHostFile parse(String text) throws IOException {
-        var pasted = PasteDamage.findPasteFlaw(text);
+        var pasted = PasteDamageCheck.findPasteFlaw(text);
         if (pasted.isPresent()) {
             return reportFlaw(pasted.get());
         }
@@ -80,7 +80,7 @@ record HostFileReader(Path path) {
         try {
             return parseTree(ThirdPartyYamlReader.read(text, ThirdPartyYamlReader.DuplicateKeys.REFUSED), "YAML");
         } catch (ThirdPartyYamlReader.MalformedException e) {
-            return PasteDamage.findIndentingTab(text)
+            return PasteDamageCheck.findIndentingTab(text)
                     .map(this::reportFlaw)
                     .orElseGet(() -> reportMalformed("YAML", e.line()));
         }
@@ -95,7 +95,7 @@ record HostFileReader(Path path) {
     private ParsedHostFile parseTree(JsonNode root, String kind) {
         return isProvisioningConfig(root, kind)
                 ? withSummary(
-                        new ProvisioningConfig(path.toString(), root).read(),
+                        new ProvisioningConfigReader(path.toString(), root).read(),
                         ProvisioningFormat.of(root).title(root))
                 : new NonUnitFileReader(path.toString()).readTree(root).orElseGet(this::reportUnknownFormat);
     }
@@ -162,7 +162,7 @@ record HostFileReader(Path path) {
         }
     }
 
-    private ParsedHostFile reportFlaw(PasteDamage.Flaw flaw) {
+    private ParsedHostFile reportFlaw(PasteDamageCheck.Flaw flaw) {
         return ParsedHostFile.failed(CheckLine.fail(path + ":" + flaw.line() + ": " + flaw.what(), flaw.instead()));
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.lint;
 
-import dev.quorate.deploy.yaml.PasteDamage.Flaw;
+import dev.quorate.deploy.yaml.PasteDamageCheck.Flaw;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -59,8 +59,9 @@ public final class RunList {
         var time = parseTime(one);
         return time.filter(since::isAfter).isPresent()
                 ? Optional.empty()
-                : Optional.of(time.flatMap(at ->
-                                one.end().filter(RunList::isUnambiguous).map(end -> toRow(one, at, end, end.state())))
+                : Optional.of(time.flatMap(at -> one.end()
+                                .filter(RunList::hasUnambiguousState)
+                                .map(end -> toRow(one, at, end, end.state())))
                         .orElseGet(() -> toRow(auditRecord, one.run())));
     }
 
@@ -95,7 +96,7 @@ public final class RunList {
     }
 
     /// A plan that was withdrawn is stored as denied. Only its votes tell the two apart.
-    private static boolean isUnambiguous(RunHeading.Ending end) {
+    private static boolean hasUnambiguousState(RunHeading.Ending end) {
         return !end.state().equals(RunState.DENIED.label());
     }
 

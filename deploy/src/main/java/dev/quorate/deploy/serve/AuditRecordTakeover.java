@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.port.Clock;
-import dev.quorate.deploy.store.StoreRollback;
+import dev.quorate.deploy.store.StoreRollbackCheck;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.file.RecordBookmark;
 import java.time.Duration;
@@ -21,7 +21,7 @@ record AuditRecordTakeover(SqlAuditRecord audit, RecordBookmark bookmark, Reload
 
     /// Clears the evidence of a rollback last, so that it is found again after a crash in between.
     void recover(Engine engine, Clock clock) {
-        var lost = StoreRollback.findEvidence(audit, bookmark, reloads.lastEvent());
+        var lost = StoreRollbackCheck.findEvidence(audit, bookmark, reloads.lastEvent());
         if (lost.isPresent()) {
             LOG.warn("the record has gone back in time: {}", lost.get());
             engine.announce("My record has gone back in time. " + lost.get()

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.Engine;
@@ -24,7 +24,7 @@ import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.record.PageRunTexts;
 import dev.quorate.deploy.store.OpenStore;
-import dev.quorate.deploy.store.StoreRollback;
+import dev.quorate.deploy.store.StoreRollbackCheck;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.deploy.wiring.SystemResolver;
@@ -92,7 +92,7 @@ final class Bot {
         this.clock = clock;
         closeOnStop(store.auditRecord());
         takeover = closeOnStop(new AuditRecordTakeover(
-                store.auditRecord(), StoreRollback.bookmarkFor(configuration.store()), reloads));
+                store.auditRecord(), StoreRollbackCheck.bookmarkFor(configuration.store()), reloads));
         var kept = store.store();
         var clusters =
                 configuration.clusters().stream().map(this::connectCluster).toList();
@@ -100,7 +100,7 @@ final class Bot {
                 clusters, Runbooks.all(), configuration.policy(), configuration.people(), kept, openWitness(), clock);
         engine = closeOnStop(new Engine(parts, configuration.watch(), openPaging()));
         site = configuration.page().map(this::createSite);
-        site.map(WebSite::entrance).ifPresent(engine::connect);
+        site.map(WebSite::signInLinks).ifPresent(engine::connect);
         snapshots = new SnapshotThread(configuration, clusters, engine, this::mayAct, clock);
         consoles = configuration.chats().console().stream()
                 .map(console ->
@@ -115,16 +115,16 @@ final class Bot {
     /// Resumes the open runs and starts listening to the chats. Closes everything if it throws.
     ///
     /// - `beforeListening`: stops whatever has been listening in this bot's place
-    void start(Runnable beforeListening) throws CannotListen {
+    void start(Runnable beforeListening) throws ListenException {
         try {
             startServices(beforeListening);
-        } catch (CannotListen | RuntimeException e) {
+        } catch (ListenException | RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    private void startServices(Runnable beforeListening) throws CannotListen {
+    private void startServices(Runnable beforeListening) throws ListenException {
         var chats = new ArrayList<ChatPort>();
         // With several bots, people use the other bots' consoles too. A single bot needs no outbox entries for that.
         consoles.forEach(console -> chats.add(store.lease().isPresent() ? new ChatPort.Shared(console) : console));
@@ -173,7 +173,7 @@ final class Bot {
                             + " my bots the same one.");
         }
         engine.watch().start();
-        closeOnStop(web.pulse().markLeading(leaderStatus(heartbeat)));
+        closeOnStop(web.processHealth().markLeading(leaderStatus(heartbeat)));
         closeOnStop(snapshots).start();
     }
 

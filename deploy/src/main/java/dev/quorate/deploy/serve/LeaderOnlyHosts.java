@@ -11,14 +11,14 @@ import java.util.function.BooleanSupplier;
 /// Refuses actions on hosts once this bot has lost leadership, like LeaderOnlyEtcd.
 record LeaderOnlyHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort, ForwardingHostReader {
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
-        return mayAct.getAsBoolean() ? hosts.act(action, deadline) : LeaderOnlyEtcd.LEADS_NO_MORE;
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
+        return mayAct.getAsBoolean() ? hosts.execute(action, deadline) : LeaderOnlyEtcd.LEADS_NO_MORE;
     }
 
     @Override
-    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+    public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
         return mayAct.getAsBoolean()
-                ? hosts.actAndObserve(action, focus, deadline)
+                ? hosts.executeAndObserve(action, focus, deadline)
                 : ActionResult.withoutView(LeaderOnlyEtcd.LEADS_NO_MORE);
     }
 }

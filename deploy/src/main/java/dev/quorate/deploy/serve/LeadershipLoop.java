@@ -1,6 +1,6 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.Configuration;
@@ -63,7 +63,7 @@ public final class LeadershipLoop {
 
     /// Blocks until the loop is ended or a lone bot's disk fails. One of several bots takes all its turns in this
     /// call.
-    public void run() throws CannotListen, InterruptedException {
+    public void run() throws ListenException, InterruptedException {
         web.configure(
                 configuration.http(),
                 configuration.page().map(_ -> WebSite.standbyRoutes()).orElse(Routes.NONE));
@@ -82,7 +82,7 @@ public final class LeadershipLoop {
 
     /// Like `stop`, for a process that keeps running. Waits for a turn that is just starting, so nothing stays
     /// open.
-    public void handOver() {
+    public void stopForReload() {
         synchronized (starting) {
             stop();
         }
@@ -93,7 +93,7 @@ public final class LeadershipLoop {
     }
 
     /// The bot exits after the disk fails a write. Only a restart shows what the disk really holds.
-    private void serveAlone(StoreSettings.Sqlite store) throws CannotListen, InterruptedException {
+    private void serveAlone(StoreSettings.Sqlite store) throws ListenException, InterruptedException {
         SqliteAuditRecord audit;
         // A reload waits for this, for its interrupt would leave the store half open.
         synchronized (starting) {
@@ -106,14 +106,14 @@ public final class LeadershipLoop {
         LOG.error("the bot ends: {}", audit.awaitFailure());
     }
 
-    private void startTurn(OpenStore store, Runnable whenQuiet) throws CannotListen {
+    private void startTurn(OpenStore store, Runnable whenQuiet) throws ListenException {
         synchronized (starting) {
             if (over.get()) {
                 store.auditRecord().close();
                 whenQuiet.run();
                 return;
             }
-            web.pulse().markStarting();
+            web.processHealth().markStarting();
             var made = createTurn(store, whenQuiet);
             turn.set(made);
             made.bot().start(() -> {
@@ -142,7 +142,7 @@ public final class LeadershipLoop {
     }
 
     /// The next leader resumes the work that was in progress when a turn ended.
-    private void serveWhenElected(StoreSettings.Postgresql store) throws CannotListen, InterruptedException {
+    private void serveWhenElected(StoreSettings.Postgresql store) throws ListenException, InterruptedException {
         try (var election = new LeaderElection(store, clock)) {
             while (!over.get()) {
                 var term = awaitLeadership(election);
@@ -165,7 +165,7 @@ public final class LeadershipLoop {
         }
     }
 
-    private LeaderElection.Term awaitLeadership(LeaderElection election) throws CannotListen, InterruptedException {
+    private LeaderElection.Term awaitLeadership(LeaderElection election) throws ListenException, InterruptedException {
         var atOnce = election.tryToLead();
         if (atOnce.isPresent()) {
             return atOnce.get();
@@ -182,9 +182,9 @@ public final class LeadershipLoop {
     }
 
     private void standBy(LeaderElection election) {
-        web.pulse().markStandby();
+        web.processHealth().markStandby();
         Optional.ofNullable(standbyListener.get())
-                .filter(_ -> election.isStoreAway())
+                .filter(_ -> election.isStoreUnreachable())
                 .map(StandbyListener::consoles)
                 .ifPresentOrElse(storeless::start, storeless::close);
     }

@@ -60,7 +60,7 @@ public final class ReloadTracker {
     }
 
     /// Notes that no bot came up with `tried`. Returns the last other configuration with which one did.
-    public synchronized Optional<Configuration> giveUp(Configuration tried, String cause) {
+    public synchronized Optional<Configuration> abandonReload(Configuration tried, String cause) {
         var before = lastWorking.filter(one -> !one.equals(tried));
         if (before.isPresent()) {
             recordFailure(List.of(cause));

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.StandbyConsoleHandler;
@@ -58,7 +58,7 @@ final class StandbyConsole implements AutoCloseable {
         return console;
     }
 
-    void listen() throws CannotListen {
+    void listen() throws ListenException {
         relayNewMessages();
         console.listen(engine);
         poller.start();
@@ -117,7 +117,7 @@ final class StandbyConsole implements AutoCloseable {
     }
 
     private void announce(String text) {
-        rooms.forEach(room -> console.tell(new Place(room, "announcement"), new Notice.Answered(text)));
+        rooms.forEach(room -> console.showNotice(new Place(room, "announcement"), new Notice.Answered(text)));
     }
 
     /// Reads one last time when this bot becomes leader. No other bot posts after that, and this bot's own messages

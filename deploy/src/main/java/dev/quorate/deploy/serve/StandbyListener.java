@@ -1,6 +1,6 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.engine.StandbyChatHandler;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -36,13 +36,13 @@ final class StandbyListener implements AutoCloseable {
     }
 
     /// Closes everything if it throws.
-    void listen() throws CannotListen {
+    void listen() throws ListenException {
         try {
             for (var console : consoles) {
                 console.listen();
             }
             services.forEach(service -> service.open(handler));
-        } catch (CannotListen | RuntimeException e) {
+        } catch (ListenException | RuntimeException e) {
             close();
             throw e;
         }

@@ -109,7 +109,7 @@ final class StorelessWatch implements AutoCloseable {
                 paging.toPaging(configuration.page()).withoutHeartbeat());
         opened.push(engine);
         var chats = new ArrayList<ChatPort>();
-        consoles.forEach(console -> chats.add(new CriticalOnlyChat(console.chat(), console::tell)));
+        consoles.forEach(console -> chats.add(new CriticalOnlyChat(console.chat(), console::showNotice)));
         var dependencies = new Dependencies(
                 store, configuration.people()::approvers, engine::chooseEndpoint, clock, Optional.empty());
         for (var service :
@@ -155,7 +155,7 @@ final class StorelessWatch implements AutoCloseable {
         }
 
         @Override
-        public void tell(Place place, Notice notice) {
+        public void showNotice(Place place, Notice notice) {
             if (notice instanceof Notice.Incident(var id, var cluster, var stage, var report, var calls)
                     && (passed.contains(id)
                             || (cluster.isEmpty() && !calls.isEmpty())

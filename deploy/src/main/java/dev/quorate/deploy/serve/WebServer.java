@@ -35,7 +35,7 @@ public final class WebServer implements AutoCloseable {
     }
 
     /// The liveness of the process. systemd's watchdog needs it even without a listener.
-    public ProcessHealth pulse() {
+    public ProcessHealth processHealth() {
         return processHealth;
     }
 

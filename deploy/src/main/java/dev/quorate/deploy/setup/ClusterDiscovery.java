@@ -62,7 +62,7 @@ public final class ClusterDiscovery {
                 && connectionOptions.inventory().isEmpty()
                 && !environment.containsKey("ETCDCTL_ENDPOINTS")
                 && !environment.containsKey("ETCDCTL_ENDPOINT")) {
-            variables.putAll(LocalEtcd.readVariables());
+            variables.putAll(LocalEtcdReader.readVariables());
         }
         environment.forEach((name, value) -> {
             if (OF_ETCDCTL_2.containsKey(name)) {
@@ -76,7 +76,7 @@ public final class ClusterDiscovery {
     public FoundCluster find() throws SetupException {
         var tls = findTlsFiles();
         return find(
-                candidateUrls(tls.isPresent(), InventoryImport.read(connectionOptions, dialog)),
+                candidateUrls(tls.isPresent(), InventoryImporter.read(connectionOptions, dialog)),
                 tls,
                 List.of(Optional.empty()));
     }
@@ -133,7 +133,7 @@ public final class ClusterDiscovery {
         return view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED;
     }
 
-    private static boolean wasBotLate(EndpointView view) {
+    private static boolean wasBotTooSlow(EndpointView view) {
         return view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.BOT_LATE;
     }
 
@@ -156,7 +156,9 @@ public final class ClusterDiscovery {
         var telling = failures.stream()
                 .filter(ClusterDiscovery::isDenied)
                 .findFirst()
-                .or(() -> failures.stream().filter(ClusterDiscovery::wasBotLate).findFirst())
+                .or(() -> failures.stream()
+                        .filter(ClusterDiscovery::wasBotTooSlow)
+                        .findFirst())
                 .or(lastOfTls::findFirst)
                 .orElse(failures.getFirst());
         var why = telling.kind() == EndpointView.Silence.TLS && !secure ? "it speaks TLS" : telling.why();
@@ -191,7 +193,7 @@ public final class ClusterDiscovery {
         var unreached = members.stream()
                 .filter(member -> member.id().equals(first.status().memberId()))
                 .map(member -> chooseUrl(member, like, typed))
-                .filter(url -> !url.equals(like) && !mayAnswerAs(first, url, access))
+                .filter(url -> !url.equals(like) && !mayBeSameMember(first, url, access))
                 .findFirst();
         if (unreached.isEmpty()) {
             return members.stream()
@@ -210,11 +212,11 @@ public final class ClusterDiscovery {
         return typed;
     }
 
-    private boolean mayAnswerAs(EndpointView.Answered first, Url url, EtcdAccess access) {
+    private boolean mayBeSameMember(EndpointView.Answered first, Url url, EtcdAccess access) {
         var view = queryEndpoint(url, access);
         return view instanceof EndpointView.Answered there
                 ? there.status().memberId().equals(first.status().memberId())
-                : wasBotLate(view);
+                : wasBotTooSlow(view);
     }
 
     /// One that was typed if possible. `localhost` is etcd's default, and says nothing about a member on another host.
@@ -241,7 +243,7 @@ public final class ClusterDiscovery {
         var typed = connectionOptions.endpoints().or(() -> readVariable("ENDPOINTS"));
         var words = connectionOptions.endpoints().isEmpty()
                         && connectionOptions.inventory().isPresent()
-                ? new InventoryImport(inventory, dialog).listEndpoints()
+                ? new InventoryImporter(inventory, dialog).listEndpoints()
                 : List.of(typed.orElse("127.0.0.1").strip().split("[,\\s]+", 0));
         if (words.isEmpty() || words.size() > MOST_ENDPOINTS) {
             throw new SetupException("name 1 to " + MOST_ENDPOINTS + " endpoints; one is enough");

@@ -35,7 +35,7 @@ final class OpenSshTunnel implements SshTunnelPort {
         this.exitPoint = exitPoint;
     }
 
-    SshTunnel.ExitPoint end() {
+    SshTunnel.ExitPoint exitPoint() {
         return exitPoint;
     }
 
@@ -54,7 +54,7 @@ final class OpenSshTunnel implements SshTunnelPort {
         try {
             var route = routes.findRoute(endpoint.address());
             var from = (exitPoint == SshTunnel.ExitPoint.JUMP ? route.jump() : Optional.of(route))
-                    .orElseThrow(() -> new SshTunnelPort.Closed(
+                    .orElseThrow(() -> new SshTunnelPort.TunnelClosed(
                             "your ssh has no ProxyJump for " + route.login().name()));
             var far = remoteUrl(endpoint);
             var process = new ProcessBuilder(ssh.forwardCommand(from, SshRoute.hostAndPort(far.address(), far.port())))
@@ -62,7 +62,7 @@ final class OpenSshTunnel implements SshTunnelPort {
             running.add(process);
             return new ProcessSocket(process, from.login().name());
         } catch (SetupException e) {
-            throw new SshTunnelPort.Closed(String.valueOf(e.getMessage()));
+            throw new SshTunnelPort.TunnelClosed(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
@@ -149,7 +149,7 @@ final class OpenSshTunnel implements SshTunnelPort {
                 throw new NoRouteToHostException();
             }
             if (complaint.contains("administratively prohibited")) {
-                throw new SshTunnelPort.Closed(
+                throw new SshTunnelPort.TunnelClosed(
                         "sshd on the way through " + host + " forbids forwarding (AllowTcpForwarding, PermitOpen)");
             }
             var reason = complaint
@@ -157,7 +157,7 @@ final class OpenSshTunnel implements SshTunnelPort {
                     .filter(line -> !line.matches("(?i)\\s*|.*(kex_exchange|closed by UNKNOWN|stdio forwarding).*"))
                     .reduce((_, last) -> last)
                     .map(line -> line.strip().replaceFirst("\\.$", ""));
-            throw new SshTunnelPort.Closed("`ssh " + host + "` fails: " + reason.orElse("it gives no reason"));
+            throw new SshTunnelPort.TunnelClosed("`ssh " + host + "` fails: " + reason.orElse("it gives no reason"));
         }
 
         @Override

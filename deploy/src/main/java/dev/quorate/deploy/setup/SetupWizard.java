@@ -54,7 +54,7 @@ public final class SetupWizard {
     public SetupWizard(
             Path config, boolean packaged, Choices choices, Map<String, String> environment, SetupDialog dialog)
             throws SetupException {
-        if (!isFree(config)) {
+        if (!isConfigUnused(config)) {
             throw new SetupException(
                     config + " already exists, so I wrote nothing. Name a new file with --config FILE.");
         }
@@ -85,8 +85,8 @@ public final class SetupWizard {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    public static boolean isFree(Path config) {
-        return ConfigurationWriter.isFree(config);
+    public static boolean isConfigUnused(Path config) {
+        return ConfigurationWriter.isConfigUnused(config);
     }
 
     private static Optional<UserPrincipal> findUser(String login) {
@@ -100,7 +100,7 @@ public final class SetupWizard {
 
     /// Finds the cluster, through SSH if need be, and writes its configuration.
     public Result write(ConnectionOptions connectionOptions, Clock clock) throws SetupException, InterruptedException {
-        var inventory = InventoryImport.read(connectionOptions, dialog);
+        var inventory = InventoryImporter.read(connectionOptions, dialog);
         var routes = newRouteFinder(inventory);
         var discovery = new ClusterDiscovery(connectionOptions, environment, dialog, clock);
         var urls = discovery.candidateUrls(inventory);
@@ -108,7 +108,7 @@ public final class SetupWizard {
     }
 
     SshRouteFinder newRouteFinder(AnsibleInventory inventory) {
-        return new SshRouteFinder(ssh, new InventoryImport(inventory, dialog), choices.sshUser(), dialog);
+        return new SshRouteFinder(ssh, new InventoryImporter(inventory, dialog), choices.sshUser(), dialog);
     }
 
     Result write(ClusterDiscovery.FoundCluster found, SshRouteFinder routes)
@@ -117,19 +117,19 @@ public final class SetupWizard {
                 + found.endpoints().stream().map(Url::toString).collect(Collectors.joining(", ")));
         var people = askForPeople();
         try {
-            writeKey(
+            appendYamlKey(
                     "store: sqlite:" + (service.isPresent() ? "/var/lib/quorate" : "state") + "/quorate.db",
                     "The record of all plans and runs. Snapshots are saved beside it.");
             writeCluster(found);
             var grant = setUpSsh(found, routes);
-            writeKey(
+            appendYamlKey(
                     "people:",
                     "Who may ask and approve. A repair takes two people. Recovering a lost cluster takes three.");
-            people.forEach(login -> writeKey(
-                    "  \"" + nameOf(login) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
+            people.forEach(login -> appendYamlKey(
+                    "  \"" + personNameOf(login) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
                     "A login on this machine; the group etcd-oncall may approve."));
-            writeKey("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
-            writeKey(
+            appendYamlKey("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
+            appendYamlKey(
                     "  console: {socket: " + (service.isPresent() ? "/run/quorate" : "run") + "/chat.sock}",
                     "For `quorate chat`; open to the group of the socket's folder.");
             files.write(text.toString());
@@ -151,7 +151,7 @@ public final class SetupWizard {
                 .split("[,\\s]+", 0));
         if (logins.isEmpty()
                 || !logins.stream().allMatch(login -> login.matches("[A-Za-z][\\w.-]{0,31}(@[\\w.-]{1,64})?"))
-                || logins.stream().map(SetupWizard::nameOf).distinct().count() < logins.size()) {
+                || logins.stream().map(SetupWizard::personNameOf).distinct().count() < logins.size()) {
             throw new SetupException("Name each person's login once, as in alice,bob,carol.");
         }
         logins.stream()
@@ -161,25 +161,25 @@ public final class SetupWizard {
     }
 
     /// A directory's login, such as alice@corp.example, is the person alice.
-    private static String nameOf(String login) {
+    private static String personNameOf(String login) {
         return login.replaceFirst("@.*", "").toLowerCase(Locale.ROOT);
     }
 
     private void writeCluster(ClusterDiscovery.FoundCluster found) throws IOException, SetupException {
-        writeKey("clusters:", "One key for each cluster.");
-        writeKey("  \"" + choices.name().orElse("main") + "\":", "The name that people type.");
+        appendYamlKey("clusters:", "One key for each cluster.");
+        appendYamlKey("  \"" + choices.name().orElse("main") + "\":", "The name that people type.");
         var endpoints = found.endpoints().stream().map(url -> "\"" + url + "\"").toList();
-        writeKey("    endpoints: " + endpoints, "All members. Quorate connects to no other address.");
-        writeKey(
+        appendYamlKey("    endpoints: " + endpoints, "All members. Quorate connects to no other address.");
+        appendYamlKey(
                 "    cluster-id: \"" + found.id().hex() + "\"",
                 "Quorate refuses to plan for any other cluster. A restore changes the id.");
-        writeKey("    rooms: [\"console:ops\"]", "Where its plans are asked for and approved.");
-        writeKey("    watch: true", "Watch it all the time, and tell its rooms what changes. This only reads.");
+        appendYamlKey("    rooms: [\"console:ops\"]", "Where its plans are asked for and approved.");
+        appendYamlKey("    watch: true", "Watch it all the time, and tell its rooms what changes. This only reads.");
         if (found.endpoints().getFirst().scheme().equals("https")) {
             var tls = found.access()
                     .tls()
                     .orElseThrow(() -> new SetupException("Name the CA certificate of etcd with --cacert."));
-            writeKey("    tls:", "Copy these files again when they are renewed.");
+            appendYamlKey("    tls:", "Copy these files again when they are renewed.");
             copyTlsFile("ca", tls.ca());
             if (tls.client().isPresent()) {
                 copyTlsFile("cert", tls.client().get().certificate());
@@ -188,7 +188,7 @@ public final class SetupWizard {
         }
         found.access().login().ifPresent(login -> {
             var passwordFile = files.addSecret("etcd-password", login.password().get());
-            writeKey(
+            appendYamlKey(
                     "    auth: {username: " + new TextNode(login.user()) + ", password-file: " + passwordFile + "}",
                     "A user of etcd with the role root.");
         });
@@ -196,7 +196,7 @@ public final class SetupWizard {
 
     private void copyTlsFile(String key, Path from) throws IOException {
         var copy = files.addSecret("etcd-" + key + ".pem", Files.readString(from));
-        writeKey("      " + key + ": " + copy, "A copy of " + from + ".");
+        appendYamlKey("      " + key + ": " + copy, "A copy of " + from + ".");
     }
 
     private Optional<String> setUpSsh(ClusterDiscovery.FoundCluster found, SshRouteFinder routes)
@@ -237,7 +237,7 @@ public final class SetupWizard {
     private static Optional<SshTunnel.ExitPoint> tunnelOf(ClusterDiscovery.FoundCluster found) {
         return found.access()
                 .tunnel()
-                .flatMap(way -> way instanceof OpenSshTunnel own ? Optional.of(own.end()) : Optional.empty());
+                .flatMap(way -> way instanceof OpenSshTunnel own ? Optional.of(own.exitPoint()) : Optional.empty());
     }
 
     private void continueWithoutSsh(ClusterDiscovery.FoundCluster found) throws SetupException {
@@ -256,7 +256,7 @@ public final class SetupWizard {
         if (!choices.noSsh()) {
             dialog.say("For repairs, move " + config + " away and run this again, on a terminal or with --trust.");
         }
-        writeKey(
+        appendYamlKey(
                 "    # ssh: {user: core, key: id_ed25519, known-hosts: known_hosts}",
                 "With a login that may use sudo I repair the hosts myself.");
     }
@@ -267,18 +267,18 @@ public final class SetupWizard {
                 .filter(host -> host.jump().isPresent())
                 .findFirst()
                 .orElse(hosts.getFirst());
-        writeKey("    ssh:", "The login on the hosts. It is root there, through sudo.");
-        writeKey("      user: \"" + choices.sshUser().orElse(AccessGrantScript.ON_HOSTS) + "\"", "Who logs in.");
-        writeKey("      port: " + usual.login().port(), "Where sshd listens.");
-        writeKey("      key: " + key, "The bot's own key.");
-        writeKey("      known-hosts: " + knownHosts, "The host keys that you confirmed. No other is trusted.");
+        appendYamlKey("    ssh:", "The login on the hosts. It is root there, through sudo.");
+        appendYamlKey("      user: \"" + choices.sshUser().orElse(AccessGrantScript.ON_HOSTS) + "\"", "Who logs in.");
+        appendYamlKey("      port: " + usual.login().port(), "Where sshd listens.");
+        appendYamlKey("      key: " + key, "The bot's own key.");
+        appendYamlKey("      known-hosts: " + knownHosts, "The host keys that you confirmed. No other is trusted.");
         if (usual.jump().isPresent()) {
-            writeKey("      jump: " + formatJumps(usual), "The jump hosts, from this machine outward.");
+            appendYamlKey("      jump: " + formatJumps(usual), "The jump hosts, from this machine outward.");
         }
-        tunnel.ifPresent(
-                exitPoint -> writeKey("      tunnel: " + exitPoint.configValue(), "etcd's API goes through SSH too."));
+        tunnel.ifPresent(exitPoint ->
+                appendYamlKey("      tunnel: " + exitPoint.configValue(), "etcd's API goes through SSH too."));
         var overrides = hosts.stream().flatMap(host -> formatOverrides(host, usual).stream());
-        writeKey(
+        appendYamlKey(
                 overrides.collect(Collectors.joining(", ", "    hosts: {", "}")),
                 "Hosts with another login, and spare ones that may join.");
     }
@@ -304,7 +304,7 @@ public final class SetupWizard {
         return host.jump().isEmpty() ? "none" : jumps.toList().toString();
     }
 
-    private void writeKey(String line, String comment) {
+    private void appendYamlKey(String line, String comment) {
         text.repeat(" ", line.length() - line.stripLeading().length())
                 .append("# ")
                 .append(TextEscaper.escapeLine(comment))

@@ -20,14 +20,14 @@ final class SshRouteFinder {
             Pattern.compile("(?:ssh://)?(?:(\\w[\\w.@-]*)@)?(?:\\[([\\w.:]+)]|(\\w[\\w.-]*))(?::([0-9]{1,5}))?");
 
     private final OpenSsh ssh;
-    private final InventoryImport inventory;
+    private final InventoryImporter inventory;
     private final Optional<String> user;
     private final SetupDialog dialog;
     private final Map<Address, SshRoute> known = new HashMap<>();
     private final Set<String> said = new HashSet<>();
 
     /// `user` replaces the person's own login on the members' hosts.
-    SshRouteFinder(OpenSsh ssh, InventoryImport inventory, Optional<String> user, SetupDialog dialog) {
+    SshRouteFinder(OpenSsh ssh, InventoryImporter inventory, Optional<String> user, SetupDialog dialog) {
         this.ssh = ssh;
         this.inventory = inventory;
         this.user = user;

@@ -110,7 +110,7 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /// Whether the last try to lead failed at the database.
-    public boolean isStoreAway() {
+    public boolean isStoreUnreachable() {
         return isStoreAway;
     }
 

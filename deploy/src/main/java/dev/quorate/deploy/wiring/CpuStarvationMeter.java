@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/// Ticks for [CpuStarvation] while anybody waits for an answer. An idle bot measures nothing.
+/// Ticks for [CpuStarvationTracker] while anybody waits for an answer. An idle bot measures nothing.
 final class CpuStarvationMeter {
     private final Supplier<Duration> elapsed;
-    private final CpuStarvation lost =
-            new CpuStarvation(new ThreadSchedulerStats(Path.of("/proc/self/task"))::readExcessWait);
+    private final CpuStarvationTracker lost =
+            new CpuStarvationTracker(new ThreadSchedulerStats(Path.of("/proc/self/task"))::readExcessWait);
 
     private int waits;
     private boolean isTicking;

@@ -35,22 +35,22 @@ public record HostsWithoutSsh(Clock clock) implements HostPort {
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
         return new CallOutcome.Refused(WHY);
     }
 
     @Override
-    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
         return new WalResult.NotRead(WHY);
     }
 
     @Override
-    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return ActionResult.withoutView(act(action, deadline));
+    public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return ActionResult.withoutView(execute(action, deadline));
     }
 
     @Override
-    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
         return new WalResult.NotRead(WHY);
     }
 
@@ -60,12 +60,12 @@ public record HostsWithoutSsh(Clock clock) implements HostPort {
     }
 
     @Override
-    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+    public Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
         return Shared.UNKNOWN;
     }
 
     @Override
-    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+    public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         return Optional.empty();
     }
 

@@ -45,8 +45,8 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        var hash = etcd.hash(endpoint, revision, deadline);
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
+        var hash = etcd.readHash(endpoint, revision, deadline);
         return switch (hash) {
             case DataHash.Failed(var why) -> new DataHash.Failed(redaction.redactLine(why));
             case DataHash.Unable(var why) -> new DataHash.Unable(redaction.redactLine(why));
@@ -103,8 +103,8 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
     }
 
     @Override
-    public List<Snapshot> snapshots() {
-        return etcd.snapshots();
+    public List<Snapshot> listSnapshots() {
+        return etcd.listSnapshots();
     }
 
     private EndpointView.Reading redact(EndpointView.Reading reading) {

@@ -24,7 +24,7 @@ final class ConfigYamlParser {
     /// `name` is the file's name in error messages.
     static YamlNode parse(String name, String text) {
         refuseControlCharacters(name, text);
-        PasteDamage.findPasteFlaw(text).ifPresent(flaw -> {
+        PasteDamageCheck.findPasteFlaw(text).ifPresent(flaw -> {
             throw new ConfigException(name + ":" + flaw.line() + ": " + flaw.what() + "; " + flaw.instead());
         });
         try {

@@ -30,7 +30,7 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
 
     /// The whole of a YAML text.
     public static YamlField root(Path file, String text, ConfigErrors configErrors) {
-        var node = ConfigYamlParser.parse(file.toString(), PasteDamage.withoutByteOrderMark(text));
+        var node = ConfigYamlParser.parse(file.toString(), PasteDamageCheck.withoutByteOrderMark(text));
         return new YamlField(file, "", 1, node, configErrors, false);
     }
 

@@ -383,13 +383,13 @@ final class ClusterDiagnosisCheckTest {
         }
 
         @Override
-        public CallOutcome act(Action.OnHost action, Duration deadline) {
+        public CallOutcome execute(Action.OnHost action, Duration deadline) {
             throw new IllegalStateException("a drill changes nothing");
         }
 
         @Override
-        public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
-            return cluster.readLog(host, dataDirectory, deadline);
+        public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
+            return cluster.readWal(host, dataDirectory, deadline);
         }
 
         @Override

@@ -184,7 +184,7 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
         return new DataHash.Unable("nobody asks for it here");
     }
 
@@ -199,17 +199,17 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
         throw new IllegalStateException("a checkup changes nothing");
     }
 
     @Override
-    public List<Snapshot> snapshots() {
+    public List<Snapshot> listSnapshots() {
         return List.of();
     }
 
     @Override
-    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
         throw new IllegalStateException("a checkup reads no log");
     }
 

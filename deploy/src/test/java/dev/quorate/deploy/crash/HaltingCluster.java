@@ -37,9 +37,9 @@ record HaltingCluster(KeptCluster.Ports cluster, SettableClock clock, Halts halt
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
         clock.advance(COST);
-        var outcome = cluster.act(action, deadline);
+        var outcome = cluster.execute(action, deadline);
         halts.at("effect " + action.getClass().getSimpleName());
         return outcome;
     }
@@ -63,9 +63,9 @@ record HaltingCluster(KeptCluster.Ports cluster, SettableClock clock, Halts halt
     }
 
     @Override
-    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
         halts.at("read readLogInUse");
-        return cluster.readLogInUse(host, dataDirectory, deadline);
+        return cluster.readWalInUse(host, dataDirectory, deadline);
     }
 
     @Override

@@ -45,9 +45,9 @@ public record HeldCluster(SimulatedCluster cluster, AtomicInteger heldFrom) impl
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
         await();
-        return cluster.act(action, deadline);
+        return cluster.execute(action, deadline);
     }
 
     /// Before its first change a run ends as void if the chat cannot vouch for the approval.

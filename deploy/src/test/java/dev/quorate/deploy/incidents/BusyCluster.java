@@ -39,9 +39,9 @@ record BusyCluster(
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
         work();
-        return cluster.act(action, deadline);
+        return cluster.execute(action, deadline);
     }
 
     @Override

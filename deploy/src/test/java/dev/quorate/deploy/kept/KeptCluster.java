@@ -119,7 +119,7 @@ public final class KeptCluster {
             case "mishap" -> cluster.inject(SimulatedCluster.Failure.valueOf(words.getFirst()));
             case "call" ->
                 cluster.call(ChangeLogCodec.call(words), ChangeLogCodec.url(words.getFirst()), Duration.ZERO);
-            case "act" -> cluster.act(ChangeLogCodec.act(words), Duration.ZERO);
+            case "act" -> cluster.execute(ChangeLogCodec.act(words), Duration.ZERO);
             default -> throw new IllegalArgumentException("unknown change: " + entry);
         }
         replayed = Optional.empty();

@@ -126,7 +126,7 @@ final class SshdLabTest {
                         + " sudo systemctl start etcd2 || break; done; ! systemctl is-active etcd2");
         try (var hosts = hosts(rightKey(), HOST + " " + key("ed25519"))) {
             var peer = Url.parse("http://" + HOST + ":2380").orElseThrow();
-            assertThat(hosts.act(new Action.Start(HOST, UNIT, peer), Await.DEADLINE))
+            assertThat(hosts.execute(new Action.Start(HOST, UNIT, peer), Await.DEADLINE))
                     .isInstanceOf(CallOutcome.Done.class);
             Await.until(
                     "a running etcd",

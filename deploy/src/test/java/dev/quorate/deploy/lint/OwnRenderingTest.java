@@ -115,7 +115,7 @@ final class OwnRenderingTest {
     }
 
     private static List<UnitSettings> settings(JsonNode tree) {
-        return new ProvisioningConfig("x", tree)
+        return new ProvisioningConfigReader("x", tree)
                 .read().units().stream()
                         .map(EffectiveUnit::of)
                         .map(UnitSettings::of)

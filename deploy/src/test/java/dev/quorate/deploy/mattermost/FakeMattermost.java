@@ -69,7 +69,7 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                 "http://127.0.0.1:" + http.getAddress().getPort() + "/",
                 Optional.of("ws://127.0.0.1:" + getPort()),
                 token,
-                Network.ofJava());
+                Network.withJavaDefaults());
     }
 
     public synchronized void says(String person, String room, String root, String text, String... props) {

@@ -132,7 +132,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
                 new WebSite.Settings(new WebPageAddress(url), people, List.copyOf(inventories.values()), proxy),
                 new WebSite.Sources(this, store.auditRecord(), new PageRunTexts(store), redaction, clock),
                 sessions);
-        signInLinks = site.entrance();
+        signInLinks = site.signInLinks();
         routes = site.routes();
     }
 
@@ -170,7 +170,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
     ClusterStatus look(String name) {
         try {
             var seen = new Observer(clock)
-                    .observe(watched(name), new Purpose.Answer(List.of(), same -> same), Set.of(Detail.CAUSES));
+                    .observe(watched(name), new Purpose.ForAnswer(List.of(), same -> same), Set.of(Detail.CAUSES));
             var findings = Findings.detect(seen);
             return show(new ClusterStatus(
                     watched(name).inventory(),

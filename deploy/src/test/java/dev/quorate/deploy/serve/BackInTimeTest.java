@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -68,15 +68,15 @@ final class BackInTimeTest {
             """.formatted(store));
     }
 
-    private void start() throws CannotListen {
+    private void start() throws ListenException {
         start(ConfigurationFile.read(config()), new ReloadTracker(new SystemClock()));
     }
 
-    private void start(Configuration read, ReloadTracker process) throws CannotListen {
+    private void start(Configuration read, ReloadTracker process) throws ListenException {
         start(read, ServeParts.openSqlite(read), process);
     }
 
-    private void start(Configuration read, OpenStore open, ReloadTracker process) throws CannotListen {
+    private void start(Configuration read, OpenStore open, ReloadTracker process) throws ListenException {
         var bot = new Bot(
                 read,
                 open,

@@ -3,7 +3,7 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.testing.Await;
@@ -39,7 +39,7 @@ final class BotTest {
         folder.write(ConfigurationFolder.CONSOLE_ONLY);
     }
 
-    private Bot start() throws CannotListen {
+    private Bot start() throws ListenException {
         var configuration = ConfigurationFile.read(folder.file());
         var bot = ServeParts.bot(
                 configuration,
@@ -67,7 +67,7 @@ final class BotTest {
     }
 
     @Test
-    void a_bot_starts_beside_a_dead_cluster_answers_and_stops() throws CannotListen {
+    void a_bot_starts_beside_a_dead_cluster_answers_and_stops() throws ListenException {
         var bot = start();
         assertThat(chat(0, "-c", "help")).contains("replace member");
         assertThat(chat(1, "-c", "health")).contains("127.0.0.1:1 is down");
@@ -76,13 +76,13 @@ final class BotTest {
     }
 
     @Test
-    void after_a_stop_the_store_and_the_socket_are_free_for_the_next() throws CannotListen {
+    void after_a_stop_the_store_and_the_socket_are_free_for_the_next() throws ListenException {
         assertThat(start().stop(Await.DEADLINE)).isTrue();
         assertThat(start().stop(Await.DEADLINE)).isTrue();
     }
 
     @Test
-    void speaking_as_others_is_announced_in_the_rooms() throws CannotListen {
+    void speaking_as_others_is_announced_in_the_rooms() throws ListenException {
         folder.write(
                 ConfigurationFolder.CONSOLE_ONLY.replace("{socket: chat.sock}", "{socket: chat.sock, allow-as: true}"));
         var bot = start();
@@ -91,7 +91,7 @@ final class BotTest {
     }
 
     @Test
-    void as_takes_a_persons_name() throws CannotListen {
+    void as_takes_a_persons_name() throws ListenException {
         folder.write(ConfigurationFolder.CONSOLE_ONLY
                 .replace("{socket: chat.sock}", "{socket: chat.sock, allow-as: true}")
                 .replace("alice: {unix: alice,", "alice.smith: {unix: asmith,"));
@@ -104,7 +104,7 @@ final class BotTest {
     }
 
     @Test
-    void a_second_bot_is_refused_and_the_first_goes_on() throws CannotListen {
+    void a_second_bot_is_refused_and_the_first_goes_on() throws ListenException {
         var bot = start();
         assertThatThrownBy(this::start).isInstanceOf(StoreException.class).hasMessageContaining("another Quorate");
         assertThat(chat(0, "-c", "help")).contains("replace member");
@@ -112,9 +112,9 @@ final class BotTest {
     }
 
     @Test
-    void a_socket_that_cannot_be_opened_leaves_nothing_open() throws IOException, CannotListen {
+    void a_socket_that_cannot_be_opened_leaves_nothing_open() throws IOException, ListenException {
         Files.writeString(temporary.resolve("chat.sock"), "in the way");
-        assertThatThrownBy(this::start).isInstanceOf(CannotListen.class).hasMessageContaining("not a socket");
+        assertThatThrownBy(this::start).isInstanceOf(ListenException.class).hasMessageContaining("not a socket");
         Files.delete(temporary.resolve("chat.sock"));
         assertThat(start().stop(Await.DEADLINE)).isTrue();
     }

@@ -44,8 +44,9 @@ final class LeaderOnlyTest {
     @Test
     void a_bot_that_leads_acts() {
         assertThat(removes()).isInstanceOf(CallOutcome.Done.class);
-        assertThat(hosts.act(fence(), DEADLINE)).isInstanceOf(CallOutcome.Done.class);
-        assertThat(hosts.actAndObserve(new Action.Fence(new Address("10.0.1.3"), "etcd2.service"), focus(), DEADLINE)
+        assertThat(hosts.execute(fence(), DEADLINE)).isInstanceOf(CallOutcome.Done.class);
+        assertThat(hosts.executeAndObserve(
+                                new Action.Fence(new Address("10.0.1.3"), "etcd2.service"), focus(), DEADLINE)
                         .outcome())
                 .isInstanceOf(CallOutcome.Done.class);
         assertThat(cluster.acts()).hasSize(3);
@@ -56,19 +57,19 @@ final class LeaderOnlyTest {
         leads.set(false);
         assertThat(List.of(
                         removes(),
-                        hosts.act(fence(), DEADLINE),
-                        hosts.actAndObserve(fence(), focus(), DEADLINE).outcome()))
+                        hosts.execute(fence(), DEADLINE),
+                        hosts.executeAndObserve(fence(), focus(), DEADLINE).outcome()))
                 .allSatisfy(outcome -> assertThat(outcome)
                         .isEqualTo(new CallOutcome.Refused(
                                 "this bot does not lead any more, so it did nothing; the one that leads looks")));
-        assertThat(hosts.actAndObserve(fence(), focus(), DEADLINE).view()).isEmpty();
+        assertThat(hosts.executeAndObserve(fence(), focus(), DEADLINE).view()).isEmpty();
         assertThat(cluster.acts()).isEmpty();
     }
 
     /// One check at the start is not enough, because a lease can be lost between actions.
     @Test
     void it_is_asked_before_each_act() {
-        assertThat(hosts.act(fence(), DEADLINE)).isInstanceOf(CallOutcome.Done.class);
+        assertThat(hosts.execute(fence(), DEADLINE)).isInstanceOf(CallOutcome.Done.class);
         leads.set(false);
         assertThat(removes()).isInstanceOf(CallOutcome.Refused.class);
         leads.set(true);
@@ -79,11 +80,11 @@ final class LeaderOnlyTest {
     void looking_is_free() {
         leads.set(false);
         assertThat(etcd.observe(ENDPOINT, DEADLINE)).isEqualTo(cluster.observe(ENDPOINT, DEADLINE));
-        assertThat(etcd.snapshots()).isEqualTo(cluster.snapshots());
+        assertThat(etcd.listSnapshots()).isEqualTo(cluster.listSnapshots());
         assertThat(hosts.observe(new Address("10.0.1.2"), Optional.of(focus()), DEADLINE))
                 .isEqualTo(cluster.observe(new Address("10.0.1.2"), Optional.of(focus()), DEADLINE));
         cluster.kill(2);
-        assertThat(hosts.readLog(new Address("10.0.1.2"), "/var/lib/etcd2", DEADLINE))
-                .isEqualTo(cluster.readLog(new Address("10.0.1.2"), "/var/lib/etcd2", DEADLINE));
+        assertThat(hosts.readWal(new Address("10.0.1.2"), "/var/lib/etcd2", DEADLINE))
+                .isEqualTo(cluster.readWal(new Address("10.0.1.2"), "/var/lib/etcd2", DEADLINE));
     }
 }

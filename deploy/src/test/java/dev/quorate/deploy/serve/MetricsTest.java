@@ -137,7 +137,7 @@ final class MetricsTest {
     void a_bot_that_stands_by_has_no_series_of_clusters() throws InterruptedException {
         try (var bot = new MonitoredBot(folder, "")) {
             bot.seconds(10);
-            bot.web.pulse().markStandby();
+            bot.web.processHealth().markStandby();
             assertThat(bot.metrics())
                     .contains("quorate_leader 0.0", "quorate_ready 0.0")
                     .doesNotContain("cluster=");

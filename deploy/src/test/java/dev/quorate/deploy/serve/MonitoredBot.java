@@ -79,7 +79,7 @@ final class MonitoredBot implements AutoCloseable {
             }
         };
         var slack = new LeaderResources.ChatStatus("slack", false, 3, Optional.of(clock.now()));
-        return web.pulse()
+        return web.processHealth()
                 .markLeading(new LeaderResources(board, alerts, engine::activity, () -> List.of(slack), heartbeat));
     }
 

@@ -46,7 +46,7 @@ final class OffSiteCopiesTest extends KeeperStories {
         for (var one : saved) {
             assertThat(obtain(one.fileName())).isInstanceOf(SnapshotProvider.Ready.class);
         }
-        assertThat(port.snapshots()).hasSize(2).allMatch(port::isIntact);
+        assertThat(port.listSnapshots()).hasSize(2).allMatch(port::isIntact);
     }
 
     @Test

@@ -47,7 +47,7 @@ final class ProbesTest {
             bot.clock.advance(Duration.ofMinutes(2));
             assertThat(aliveAndReady(bot)).containsExactly(503, 503);
 
-            bot.web.pulse().markStandby();
+            bot.web.processHealth().markStandby();
             assertThat(aliveAndReady(bot)).containsExactly(200, 503);
             bot.clock.advance(Duration.ofMinutes(3));
             assertThat(aliveAndReady(bot)).containsExactly(503, 503);
@@ -59,10 +59,10 @@ final class ProbesTest {
         for (var name : List.of(folder.resolve("n").toString(), "@" + folder)) {
             try (var bot = new MonitoredBot(folder, "");
                     var systemd = new DatagramReceiver(name)) {
-                assertThat(SystemdWatchdog.of(Map.of("NOTIFY_SOCKET", name), bot.web.pulse()))
+                assertThat(SystemdWatchdog.of(Map.of("NOTIFY_SOCKET", name), bot.web.processHealth()))
                         .isEmpty();
                 var watchdog = SystemdWatchdog.of(
-                                Map.of("NOTIFY_SOCKET", name, "WATCHDOG_USEC", "60000000"), bot.web.pulse())
+                                Map.of("NOTIFY_SOCKET", name, "WATCHDOG_USEC", "60000000"), bot.web.processHealth())
                         .orElseThrow();
                 watchdog.feed();
                 assertThat(systemd.next()).isEqualTo("WATCHDOG=1");

@@ -133,7 +133,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
                                 clock.now(),
                                 List.of(port.observe(etcd.url(), Await.DEADLINE)),
                                 List.of(),
-                                port.snapshots())
+                                port.listSnapshots())
                         .with(snapshotScheduler.scheduleState(PROD))))
                 .anyMatch(finding -> finding.code().id().equals("snapshot-damaged"));
 
@@ -224,10 +224,10 @@ final class ScheduledSnapshotsTest extends KeeperStories {
 
         restart("empty");
         assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of()));
-        assertThat(port.snapshots()).extracting(Snapshot::fileName).containsExactly(furthest);
+        assertThat(port.listSnapshots()).extracting(Snapshot::fileName).containsExactly(furthest);
 
         assertThat(obtain(names.get(1))).isEqualTo(new SnapshotProvider.Ready(List.of()));
-        assertThat(port.snapshots()).hasSize(2).allMatch(port::isIntact);
+        assertThat(port.listSnapshots()).hasSize(2).allMatch(port::isIntact);
         assertThat(((SnapshotProvider.Failed) obtain("../store/" + furthest))
                         .refusal()
                         .instead())
@@ -294,7 +294,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
 
         assertThat(obtain("nightly.db")).isEqualTo(new SnapshotProvider.Ready(List.of()));
         assertThat(((SnapshotProvider.Failed) obtain("cut.db")).refusal().why()).contains("its own checksum");
-        assertThat(port.snapshots()).singleElement().matches(one -> one.revision() == 2 && port.isIntact(one));
+        assertThat(port.listSnapshots()).singleElement().matches(one -> one.revision() == 2 && port.isIntact(one));
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
@@ -81,7 +81,7 @@ final class ServedBot implements AutoCloseable {
     private void serve() {
         try {
             served.run();
-        } catch (CannotListen e) {
+        } catch (ListenException e) {
             throw new AssertionError(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
@@ -43,7 +43,7 @@ final class ServedPageTest {
 
     @AfterEach
     void close() {
-        loops.forEach(LeadershipLoop::handOver);
+        loops.forEach(LeadershipLoop::stopForReload);
         web.close();
     }
 
@@ -86,7 +86,7 @@ final class ServedPageTest {
 
     /// Takes over from the bot before, as a reload does.
     private void serve(String yaml) {
-        loops.forEach(LeadershipLoop::handOver);
+        loops.forEach(LeadershipLoop::stopForReload);
         var endpoints = "http://10.0.1.1:2379\", \"http://10.0.1.2:2379\", \"http://10.0.1.3:2379";
         var file = ConfigurationFolder.in(folder)
                 .write(yaml.replace("unix: alice", "unix: " + System.getProperty("user.name"))
@@ -103,7 +103,7 @@ final class ServedPageTest {
         Thread.ofVirtual().start(() -> {
             try {
                 loop.run();
-            } catch (CannotListen | InterruptedException e) {
+            } catch (ListenException | InterruptedException e) {
                 throw new AssertionError(e);
             }
         });

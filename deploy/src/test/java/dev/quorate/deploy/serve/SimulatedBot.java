@@ -13,7 +13,7 @@ public final class SimulatedBot {
     private SimulatedBot() {}
 
     public static void main(String[] arguments) throws Exception {
-        JavaProxyDefaults.correct();
+        JavaProxyDefaults.fixDefaults();
         var clock = new SystemClock();
         ClusterConnector clusterConnector = settings -> {
             var cluster = new SimulatedCluster(settings.inventory().name(), 3, clock);

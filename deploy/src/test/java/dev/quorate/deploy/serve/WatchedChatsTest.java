@@ -3,7 +3,7 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.cluster.ClusterName;
@@ -276,7 +276,7 @@ final class WatchedChatsTest {
         private void serve() {
             try {
                 loop.run();
-            } catch (CannotListen e) {
+            } catch (ListenException e) {
                 throw new AssertionError(e);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();

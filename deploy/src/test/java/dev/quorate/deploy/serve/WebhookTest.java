@@ -159,7 +159,7 @@ final class WebhookTest {
         });
         assertThat(send("/alerts", delivery(DOWN)).statusCode()).isEqualTo(503);
         bot.leads(views -> views, bot.engine.watch());
-        bot.web.pulse().markStandby();
+        bot.web.processHealth().markStandby();
         assertThat(send("/alerts", delivery(DOWN)).statusCode()).isEqualTo(503);
     }
 }

@@ -111,7 +111,7 @@ final class ClusterDiscoveryTest {
 
     @Test
     void the_configuration_file_of_a_running_etcd_tells_the_way_to_it() throws SetupException {
-        var variables = LocalEtcd.readVariables(members.getFirst().toHandle());
+        var variables = LocalEtcdReader.readVariables(members.getFirst().toHandle());
         assertThat(variables).containsEntry("ETCDCTL_ENDPOINTS", first);
         assertThat(found(none(), variables)).contains(first);
     }

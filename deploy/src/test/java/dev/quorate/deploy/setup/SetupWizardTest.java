@@ -37,7 +37,7 @@ final class SetupWizardTest {
             ansible_ssh_private_key_file=~/keys/it's mine
             """);
         var ssh = new OpenSsh(withSshConfig("User core\nHost public2\n  Port 2202\n"));
-        var inventory = new InventoryImport(AnsibleInventory.read(file, 20), silent());
+        var inventory = new InventoryImporter(AnsibleInventory.read(file, 20), silent());
         var logins = new ArrayList<OpenSsh.Login>();
         for (var member : List.of("10.0.1.1", "10.0.1.2", "10.0.1.3")) {
             logins.add(inventory.findLogin(ssh, new Address(member), Optional.empty()));

@@ -75,7 +75,7 @@ final class SshRouteFinderTest {
         var dialog =
                 new SetupDialog(new PrintStream(said, true, StandardCharsets.UTF_8), Optional.empty(), _ -> () -> {});
         var ssh = new OpenSsh(Map.of("HOME", home.toString()));
-        return new SshRouteFinder(ssh, new InventoryImport(AnsibleInventory.NONE, dialog), Optional.empty(), dialog)
+        return new SshRouteFinder(ssh, new InventoryImporter(AnsibleInventory.NONE, dialog), Optional.empty(), dialog)
                 .findRoute(new Address("10.0.1.1"));
     }
 

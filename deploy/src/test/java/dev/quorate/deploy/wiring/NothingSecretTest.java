@@ -96,7 +96,7 @@ final class NothingSecretTest {
         }
 
         @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        public DataHash readHash(Url endpoint, long revision, Duration deadline) {
             return new DataHash.Failed(words);
         }
 
@@ -111,7 +111,7 @@ final class NothingSecretTest {
         }
 
         @Override
-        public List<Snapshot> snapshots() {
+        public List<Snapshot> listSnapshots() {
             return List.of();
         }
 

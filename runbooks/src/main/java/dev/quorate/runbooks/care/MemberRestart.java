@@ -44,7 +44,7 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
         return new RootCauseGuards(refusals, now.seen())
                 .checkHost(place)
                 .or(guards::checkUnit)
-                .or(() -> BlockingFindings.findForRestart(place.address(), now.seen())
+                .or(() -> BlockingFindings.findRestartBlocker(place.address(), now.seen())
                         .map(refusals::forCause))
                 .or(guards::checkDataDirectory)
                 .or(() -> guards.checkLogOwner(member.id(), now.health().id()));
@@ -96,7 +96,7 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
         var start = startStep(now, member, place);
         return List.of(
                 stop,
-                HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING),
+                HostSteps.unmaskWithoutUndo(place, new Check.Anything(), Risk.CHANGING),
                 ends ? start.finishingUpgrade(versionChange().orElseThrow().to()) : start,
                 VerifySteps.waitUntil(
                         now.ask(),

@@ -97,7 +97,7 @@ public final class RestartMember extends BuiltInRunbook {
     private static Plan planWhileUp(PlanContext now, MemberRestart restart) {
         var member = restart.member();
         var upgrade = new RollingUpgrade(now, List.of(restart));
-        var ends = upgrade.becomesFinalWith(restart);
+        var ends = upgrade.isFinalRestart(restart);
         var steps = new ArrayList<Step>();
         if (ends) {
             steps.add(now.snapshotStep());
@@ -138,7 +138,7 @@ public final class RestartMember extends BuiltInRunbook {
             steps.add(now.moveLeaderFrom(member));
         }
         steps.add(HostSteps.stopAndMask(place, Risk.CHANGING, new ClusterCheck.StillDown(member.id())));
-        steps.add(HostSteps.unmaskForGood(
+        steps.add(HostSteps.unmaskWithoutUndo(
                 place, new DataCheck.DownWithoutMore(member.id(), place.address()), Risk.CHANGING));
         steps.add(MemberRestart.startStep(now, member, place));
         return steps;

@@ -103,7 +103,7 @@ public final class RestartMembers extends BuiltInRunbook {
                 var next = restart.equals(restarts.getFirst()) ? restarts.getLast() : restarts.getFirst();
                 steps.add(now.moveLeader(restart.member(), next.member()));
             }
-            steps.addAll(restart.steps(upgrade.becomesFinalWith(restart)));
+            steps.addAll(restart.steps(upgrade.isFinalRestart(restart)));
         }
         // A restart with a larger quota is a cure for NOSPACE, and leaves that alarm raised.
         var voters = restarts.size();

@@ -66,7 +66,7 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
     }
 
     /// Whether no member runs the old minor version after this restart.
-    boolean becomesFinalWith(MemberRestart restart) {
+    boolean isFinalRestart(MemberRestart restart) {
         return findFinalRestart().equals(Optional.of(restart));
     }
 

@@ -23,14 +23,14 @@ public final class FixOwner extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return HostRepair.planWith(ask, seen, "change the owner", host -> {
+        return HostRepair.planOnTargetHost(ask, seen, "change the owner", host -> {
             var refusal = host.refuseIfUnmounted().or(() -> refuseIfNeedless(host));
             return refusal.isPresent() ? refusal.get() : plan(host);
         });
     }
 
     private static Optional<Refusal> refuseIfNeedless(HostRepair host) {
-        var at = host.at();
+        var at = host.address();
         var refusals = host.refusals();
         var data = host.place().dataDirectory();
         if (host.wrongOwners().isEmpty()) {
@@ -47,11 +47,11 @@ public final class FixOwner extends BuiltInRunbook {
 
     /// Data that must not be started still gets its owner: a new member could not write there either.
     private static Plan plan(HostRepair host) {
-        var at = host.at();
+        var at = host.address();
         var user = host.place().unit().user();
         var data = host.place().dataDirectory();
         var steps = new ArrayList<>(List.of(
-                host.holdStep(),
+                host.holdStoppedStep(),
                 host.repairStep(
                         "Give " + data + " on " + at + " to " + user,
                         new Action.ChangeOwner(at, data, user),
@@ -63,7 +63,7 @@ public final class FixOwner extends BuiltInRunbook {
             steps.add(host.unmaskStep());
             remarks.add(unsafe.why() + " " + unsafe.instead() + " This plan leaves etcd stopped.");
         } else {
-            steps.addAll(host.compareAndStart());
+            steps.addAll(host.compareAndStartSteps());
         }
         return host.plan("fix owner on " + at, remarks, steps);
     }

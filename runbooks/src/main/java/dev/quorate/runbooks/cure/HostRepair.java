@@ -66,7 +66,7 @@ record HostRepair(
         Arithmetic members) {
 
     /// Finds the host that X names, and makes the plan if the host can be worked on. `verb` is as in "start etcd".
-    static Planned planWith(Ask ask, ClusterState seen, String verb, Function<HostRepair, Planned> plan) {
+    static Planned planOnTargetHost(Ask ask, ClusterState seen, String verb, Function<HostRepair, Planned> plan) {
         var refusals = new RefusalFactory("I did not plan to " + verb + " on " + ask.target("X") + ".");
         return PlanPipeline.planAndReview(seen, observed -> switch (observed.health()) {
             case ClusterHealth.Blind _ ->
@@ -176,7 +176,7 @@ record HostRepair(
     private Planned planIfAllowed(Function<HostRepair, Planned> plan) {
         var guards = new HostGuards(refusals, seen, place);
         return new LeftoverCleanupPlanner(ask, seen)
-                .plan(List.of(at()), members)
+                .plan(List.of(address()), members)
                 .or(() -> refuseHiddenQuorum()
                         .or(guards::checkUnit)
                         .or(guards::checkDataDirectory)
@@ -191,7 +191,8 @@ record HostRepair(
                 && !health.quorum().holds()
                 && place.unit().running()) {
             return Optional.of(refusals.refuse(
-                    "The cluster has a quorum with members that do not answer me, and " + at() + " may be one of them.",
+                    "The cluster has a quorum with members that do not answer me, and " + address()
+                            + " may be one of them.",
                     Remedy.diagnose().withCaution("Stop nothing.")));
         }
         return Copies.growing(seen).stream()
@@ -202,7 +203,7 @@ record HostRepair(
                         Remedy.diagnose().withCaution("Stop nothing.")));
     }
 
-    Address at() {
+    Address address() {
         return place.address();
     }
 
@@ -212,7 +213,7 @@ record HostRepair(
 
     /// Whether its etcd serves clients as a member of this cluster.
     boolean servesClients() {
-        return !isStray() && !(new CureCheck.ServesNobody(at()).on(seen) instanceof Verdict.Holds);
+        return !isStray() && !(new CureCheck.ServesNobody(address()).on(seen) instanceof Verdict.Holds);
     }
 
     /// Returns the users who keep the unit's user from its data. Root needs no ownership, and a number has no name to
@@ -229,19 +230,21 @@ record HostRepair(
         return place.facts().symptoms().absentMounts().stream()
                 .findFirst()
                 .map(mount -> refusals.refuse(
-                        "The data disk of " + at() + " is not mounted at " + mount.directory() + ".",
-                        Remedy.ofCommand(BotCommand.mountDisk(at()))));
+                        "The data disk of " + address() + " is not mounted at " + mount.directory() + ".",
+                        Remedy.ofCommand(BotCommand.mountDisk(address()))));
     }
 
     StartVerdict startVerdict() {
         return StartGate.judge(
-                StartRequest.toRejoin(at(), cluster, members.quorum().voters()), seen);
+                StartRequest.toRejoin(address(), cluster, members.quorum().voters()), seen);
     }
 
     /// Stops and masks the unit. An undo leaves etcd stopped, because its data has not been compared.
-    Step holdStep() {
+    Step holdStoppedStep() {
         return HostSteps.holdStopped(
-                place, Risk.CHANGING, isStray() ? new CureCheck.NotAhead(at()) : new CureCheck.ServesNobody(at()));
+                place,
+                Risk.CHANGING,
+                isStray() ? new CureCheck.NotAhead(address()) : new CureCheck.ServesNobody(address()));
     }
 
     /// A repair of the held host. It stays done in a rollback, so that the next observation can read the member's
@@ -250,8 +253,8 @@ record HostRepair(
         return new Step(
                 title,
                 Risk.CHANGING,
-                at().value(),
-                new HostCheck.Fenced(at(), place.unit().name()),
+                address().value(),
+                new HostCheck.Fenced(address(), place.unit().name()),
                 action,
                 after,
                 new Undo.NotNeeded(),
@@ -259,13 +262,14 @@ record HostRepair(
     }
 
     Step unmaskStep() {
-        return HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING);
+        return HostSteps.unmaskWithoutUndo(place, new Check.Anything(), Risk.CHANGING);
     }
 
     /// The last steps for a held host.
-    List<Step> compareAndStart() {
+    List<Step> compareAndStartSteps() {
         return List.of(
-                VerifySteps.waitUntil(ask, "Compare the data on " + at() + " with the others", safeToStartCheck(), 60),
+                VerifySteps.waitUntil(
+                        ask, "Compare the data on " + address() + " with the others", safeToStartCheck(), 60),
                 unmaskStep(),
                 startStep());
     }
@@ -275,18 +279,18 @@ record HostRepair(
     }
 
     private Check safeToStartCheck() {
-        return new CureCheck.SafeToStart(at(), cluster, members.quorum().voters());
+        return new CureCheck.SafeToStart(address(), cluster, members.quorum().voters());
     }
 
     /// A member that starts without a quorum answers nobody, so only its process can be seen.
     private Check startedCheck() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
-            return new ClusterCheck.Answers(at(), place.unit().name(), peerUrl);
+            return new ClusterCheck.Answers(address(), place.unit().name(), peerUrl);
         }
         var after = members.after(new Change.Start(peerUrl)).quorum();
         return after.holds()
                 ? new ClusterCheck.HealthyVoters(after.majority())
-                : new HostCheck.Runs(at(), place.unit().name());
+                : new HostCheck.Runs(address(), place.unit().name());
     }
 
     Plan plan(String title, List<String> words, List<Step> steps) {

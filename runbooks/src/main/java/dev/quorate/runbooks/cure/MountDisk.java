@@ -30,7 +30,7 @@ public final class MountDisk extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return HostRepair.planWith(ask, seen, "mount a disk", host -> {
+        return HostRepair.planOnTargetHost(ask, seen, "mount a disk", host -> {
             var refusal = refuseIfAllMounted(host)
                     .or(() -> refuseMissingDevice(host))
                     .or(() -> refuseDisklessMajority(host))
@@ -47,9 +47,9 @@ public final class MountDisk extends BuiltInRunbook {
     }
 
     private static Optional<Refusal> refuseIfAllMounted(HostRepair host) {
-        var why = "Neither /etc/fstab nor a mount unit on " + host.at() + " has an unmounted disk for "
+        var why = "Neither /etc/fstab nor a mount unit on " + host.address() + " has an unmounted disk for "
                 + host.place().dataDirectory() + ".";
-        return host.refusals().refuseIf(absentMounts(host).isEmpty(), why, Remedy.diagnose(host.at()));
+        return host.refusals().refuseIf(absentMounts(host).isEmpty(), why, Remedy.diagnose(host.address()));
     }
 
     private static Optional<Refusal> refuseMissingDevice(HostRepair host) {
@@ -59,9 +59,9 @@ public final class MountDisk extends BuiltInRunbook {
                 .map(mount -> host.refusals()
                         .refuse(
                                 mount.source() + " puts " + mount.device() + " at " + mount.directory() + ", and "
-                                        + host.at() + " has no such device.",
+                                        + host.address() + " has no such device.",
                                 "Attach or unlock the disk, then ask again. If it is lost for good, correct "
-                                        + mount.source() + " and ask " + BotCommand.diagnose(host.at()) + "."));
+                                        + mount.source() + " and ask " + BotCommand.diagnose(host.address()) + "."));
     }
 
     private static Optional<Refusal> refuseDisklessMajority(HostRepair host) {
@@ -80,7 +80,7 @@ public final class MountDisk extends BuiltInRunbook {
 
     /// A member that has taken writes in the folder has acknowledged more than its disk knows.
     private static Optional<Refusal> refuseUsedMountPoint(HostRepair host) {
-        var at = host.at();
+        var at = host.address();
         var mount = absentMounts(host).getFirst();
         var hasKeys = host.place()
                         .dataFacts()
@@ -102,8 +102,8 @@ public final class MountDisk extends BuiltInRunbook {
     }
 
     private static Plan plan(HostRepair host) {
-        var at = host.at();
-        var steps = new ArrayList<>(List.of(host.holdStep()));
+        var at = host.address();
+        var steps = new ArrayList<>(List.of(host.holdStoppedStep()));
         var remarks = new ArrayList<String>();
         for (var mount : absentMounts(host)) {
             steps.add(host.repairStep(
@@ -113,7 +113,7 @@ public final class MountDisk extends BuiltInRunbook {
             remarks.add(mount.source() + " puts " + mount.device() + " at " + mount.directory()
                     + ". The mount hides what is in that folder now, and `abort` leaves it mounted.");
         }
-        steps.addAll(host.compareAndStart());
+        steps.addAll(host.compareAndStartSteps());
         remarks.add(
                 "etcd stays stopped if the disk is empty, is another member's, or has data that the cluster lacks.");
         return host.plan("mount disk on " + at, remarks, steps);

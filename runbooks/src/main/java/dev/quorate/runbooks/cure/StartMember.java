@@ -23,17 +23,19 @@ public final class StartMember extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return HostRepair.planWith(ask, seen, "start etcd", host -> {
+        return HostRepair.planOnTargetHost(ask, seen, "start etcd", host -> {
             var refusal = refuseIfRunning(host)
                     .or(host::refuseIfUnmounted)
                     .or(() -> refuseWrongOwner(host))
                     .or(() -> refuseUnsafeStart(host));
-            return refusal.isPresent() ? refusal.get() : host.plan("start member " + host.at(), List.of(), steps(host));
+            return refusal.isPresent()
+                    ? refusal.get()
+                    : host.plan("start member " + host.address(), List.of(), steps(host));
         });
     }
 
     private static Optional<Refusal> refuseIfRunning(HostRepair host) {
-        var at = host.at();
+        var at = host.address();
         var remedy = host.servesClients()
                 ? Remedy.ofCommand("You can restart it.", BotCommand.restart(at))
                 : Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(at) + " to see why it does not serve.");
@@ -52,16 +54,16 @@ public final class StartMember extends BuiltInRunbook {
 
     private static Optional<Refusal> refuseWrongOwner(HostRepair host) {
         var owners = host.wrongOwners();
-        var why = "The data on " + host.at() + " belongs to " + String.join(" and ", owners) + ", and etcd runs as "
-                + host.place().unit().user() + ".";
-        return host.refusals().refuseIf(!owners.isEmpty(), why, Remedy.ofCommand(BotCommand.fixOwner(host.at())));
+        var why = "The data on " + host.address() + " belongs to " + String.join(" and ", owners)
+                + ", and etcd runs as " + host.place().unit().user() + ".";
+        return host.refusals().refuseIf(!owners.isEmpty(), why, Remedy.ofCommand(BotCommand.fixOwner(host.address())));
     }
 
     /// A unit that waits for its next restart is stopped first, so that it cannot start before the comparison.
     private static List<Step> steps(HostRepair host) {
         return host.place().unit().stopped()
                 ? List.of(host.startStep())
-                : Stream.concat(Stream.of(host.holdStep()), host.compareAndStart().stream())
+                : Stream.concat(Stream.of(host.holdStoppedStep()), host.compareAndStartSteps().stream())
                         .toList();
     }
 }

@@ -89,7 +89,7 @@ public final class ManualProcedure {
         addHostCommand(url.address(), moveAsideCommand());
         addEtcdctlCommand(
                 now, "member add " + own + " --learner --peer-urls=" + url, ". Repeat it on \"unhealthy cluster\"");
-        addCommandVariants(
+        addKubeadmOrUnitStep(
                 url.address(),
                 "down && " + ManualShellCommands.editManifest(settings) + " && " + ManualShellCommands.UNPARK
                         + " && up",
@@ -115,7 +115,7 @@ public final class ManualProcedure {
         addBotCommand("save snapshot");
         addEtcdctlCommand(now, "member remove " + member.id(), "");
         addHostCommand(at, moveAsideCommand());
-        addCommandVariants(at, "down && " + ManualShellCommands.PARK, "type `systemctl disable $UNIT`");
+        addKubeadmOrUnitStep(at, "down && " + ManualShellCommands.PARK, "type `systemctl disable $UNIT`");
         return toRefusal("Ask me for its health afterwards.");
     }
 
@@ -197,13 +197,13 @@ public final class ManualProcedure {
         addStopSteps(from, seats);
         addHostCommand(from, "down && cp -aT $DATA/member " + copy + ".part && mv -T " + copy + ".part " + copy);
         var copied = "ls " + copy + "/snap/db && ";
-        addCommandVariants(
+        addKubeadmOrUnitStep(
                 from,
                 "down && " + copied + ManualShellCommands.editForOneStart(alone) + " && up",
                 describeSettings(alone) + ", and type `" + copied + "up`");
         lines.add("Wait until my answer to health shows one healthy voter. Do not skip the next step: each start"
                 + " with these settings throws all other members out");
-        addCommandVariants(
+        addKubeadmOrUnitStep(
                 from, "down && " + ManualShellCommands.EDIT_BACK + " && up", "take both back, and type `down && up`");
         seats.stream()
                 .filter(peer -> !peer.host().equals(from))
@@ -311,7 +311,7 @@ public final class ManualProcedure {
         lines.add("On " + host + ": `" + command + "`");
     }
 
-    private void addCommandVariants(Address host, String kubeadm, String unit) {
+    private void addKubeadmOrUnitStep(Address host, String kubeadm, String unit) {
         lines.add("On " + host + " with kubeadm: `" + kubeadm + "`. With a unit, " + unit);
     }
 

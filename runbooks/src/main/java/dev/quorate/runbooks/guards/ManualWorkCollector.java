@@ -20,7 +20,7 @@ final class ManualWorkCollector {
     private ManualWorkCollector() {}
 
     /// Plans. If a missing reload is in the way, the refusal also names what is in the way after it.
-    static Planned planPastReloads(ClusterState seen, Function<ClusterState, Planned> plan) {
+    static Planned planIgnoringReloads(ClusterState seen, Function<ClusterState, Planned> plan) {
         var planned = plan.apply(seen);
         return asManualWork(planned)
                 .flatMap(first -> seen.hosts().stream()
@@ -28,7 +28,7 @@ final class ManualWorkCollector {
                         .map(seen::with)
                         .filter(observed -> !plan.apply(observed).equals(first))
                         .findFirst()
-                        .<Planned>map(observed -> mergeRefusals(first, planPastReloads(observed, plan))))
+                        .<Planned>map(observed -> mergeRefusals(first, planIgnoringReloads(observed, plan))))
                 .orElse(planned);
     }
 

@@ -45,7 +45,7 @@ public final class PlanPipeline {
     /// Completes what a runbook has planned: duplicate manifests are moved away, dependent units are started again,
     /// and the gate is asked about each start.
     public static Planned planAndReview(ClusterState seen, Function<ClusterState, Planned> plan) {
-        return ManualWorkCollector.planPastReloads(seen, observed -> completePlan(observed, plan.apply(observed)));
+        return ManualWorkCollector.planIgnoringReloads(seen, observed -> completePlan(observed, plan.apply(observed)));
     }
 
     private static Planned completePlan(ClusterState seen, Planned planned) {

@@ -17,12 +17,12 @@ import java.util.Optional;
 public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
     /// Refuses if removing or adding a member would not fix the problem, or would hide it.
     public Optional<Refusal> checkCluster() {
-        return BlockingFindings.findInCluster(seen).map(refusals::forCause);
+        return BlockingFindings.findClusterBlocker(seen).map(refusals::forCause);
     }
 
     /// Whatever keeps etcd from starting on this host would also block a new member, after the old one was removed.
     public Optional<Refusal> checkHost(EtcdHost place) {
-        return BlockingFindings.findOnHost(place.address(), seen)
+        return BlockingFindings.findHostBlocker(place.address(), seen)
                 .map(cause -> refusals.forCause(cause, Findings.detect(seen)))
                 .or(() -> new ContainerGuards(refusals, place).findRefusal())
                 .or(() -> new WrapperScriptGuards(refusals, place).refuseBootstrapFlag());

@@ -83,7 +83,7 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
         }
         if (seen.health() instanceof ClusterHealth.Clear health
                 && plan.risk() != Risk.DISASTER
-                && plan.actionsOfType(Action.SaveSnapshot.class).findAny().isEmpty()) {
+                && plan.actions(Action.SaveSnapshot.class).findAny().isEmpty()) {
             steps.addFirst(new PlanContext(plan.ask(), seen, health).snapshotStep());
         }
         return plan.with(steps)

@@ -32,7 +32,7 @@ public final class VersionHazards {
                 .min(Version::compareTo)
                 .filter(_ -> removesVoter(now.health(), plan.steps()));
         if (panicking.isPresent() && isAllHealthy(now)) {
-            return refuseUntilPatched(now, panicking.get());
+            return refusePanickingVersion(now, panicking.get());
         }
         var warning = panicking.map(version -> "WARNING: " + VersionEffect.RESTART_PANICS.words(version));
         return plan.withMoreRemarks(noteFinalUpgrade(now, plan.steps()).stream().toList())
@@ -90,7 +90,7 @@ public final class VersionHazards {
                 && !(DataComparison.of(now.seen(), health) instanceof DataComparison.Different);
     }
 
-    private static Refusal refuseUntilPatched(PlanContext now, Version version) {
+    private static Refusal refusePanickingVersion(PlanContext now, Version version) {
         var row = VersionEffect.RESTART_PANICS;
         return RefusalFactory.forRequest(now.ask())
                 .refuse(

@@ -107,7 +107,7 @@ public final class MoveMember extends BuiltInRunbook {
     private static Refusal refuseSameHost(PlanContext now, Member member) {
         var refusals =
                 new RefusalFactory("I did not plan to move " + member.where() + ", because you named its own host.");
-        return BlockingFindings.findOnHost(member.address(), now.seen())
+        return BlockingFindings.findHostBlocker(member.address(), now.seen())
                 .map(refusals::forCause)
                 .orElseGet(() -> refusals.refuse(
                         "A move is to another host.",

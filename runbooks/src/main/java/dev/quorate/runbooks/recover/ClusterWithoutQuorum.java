@@ -93,7 +93,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
         var survivors = survivors();
         var outdated = hostsWithLog().stream()
                 .filter(one -> !survivors.contains(one) && !one.isEmpty())
-                .map(one -> one.describeHolding() + " of cluster " + one.log().cluster()
+                .map(one -> one.describeHostData() + " of cluster " + one.log().cluster()
                         + ", from before a restore. That data is neither used nor deleted.");
         return Stream.concat(outdated, describeRetiredHosts().stream()).toList();
     }

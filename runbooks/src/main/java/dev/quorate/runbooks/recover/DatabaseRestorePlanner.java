@@ -90,7 +90,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         stopping.forEach(step -> steps.addAll(withDisableStep(step)));
         // The chosen data goes last, so that it comes back first.
         all.reversed().forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
-        steps.addAll(anew.restoreAndStart(genesis));
+        steps.addAll(anew.restoreAndStartSteps(genesis));
         otherHosts().forEach(place -> RemovalSteps.unmaskIfSafe(place).ifPresent(steps::add));
         steps.addAll(anew.verifySteps(genesis));
         return new Plan(

@@ -166,7 +166,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     private List<Step> stopAllSteps() {
         var steps = new ArrayList<>(stopOthersSteps());
-        steps.add(blocksTheOthers() ? steps.size() : hostsToDisable().size(), fenceChosen());
+        steps.add(blocksStaleQuorum() ? steps.size() : hostsToDisable().size(), fenceChosen());
         var rivals = cluster.survivors().stream()
                 .map(SurvivingMember::address)
                 .filter(address -> !address.equals(at()))
@@ -219,7 +219,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     /// Whether the chosen member may be what keeps the others from serving less data. They cannot follow its log, or
     /// it tells those without data that their ids are taken. If it were stopped first, they could form a majority.
     /// A crash loop counts, because it answers between its exits.
-    private boolean blocksTheOthers() {
+    private boolean blocksStaleQuorum() {
         return cluster.seen().health() instanceof ClusterHealth.NoQuorum
                 && !chosen.unit().stopped()
                 && otherHosts().stream().anyMatch(place -> !place.unit().stopped());
@@ -314,7 +314,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private List<String> warnOfOtherHistories() {
         return cluster.survivors().stream()
                 .filter(one -> !one.equals(chosen) && !one.isEmpty())
-                .filter(one -> one.hasBegunAfter(chosen)
+                .filter(one -> one.hasLaterHistory(chosen)
                         || Stream.of(one, chosen)
                                 .anyMatch(either -> !either.wasRemoved(cluster.seen())
                                         && BlockingFindings.isRejectedByPeer(either.address(), cluster.seen())))

@@ -51,15 +51,16 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
     /// In the old cluster these entries might not be committed, so the undo restores the copy.
     Step commitLogStep() {
         var isLearner = chosen.isLearner(cluster.seen());
-        Check committed = reliesOnItsLog() ? new RecoveryCheck.Reproducible(at()) : new DataCheck.LogCommitted(at());
+        Check committed =
+                reliesOnItsLog() ? new RecoveryCheck.Reproducible(address()) : new DataCheck.LogCommitted(address());
         return new Step(
-                "Mark the whole log on " + at() + " as committed" + (isLearner ? ", and promote it there" : ""),
+                "Mark the whole log on " + address() + " as committed" + (isLearner ? ", and promote it there" : ""),
                 Risk.DISASTER,
-                at().value(),
+                address().value(),
                 copyExistsCheck(),
-                new Action.CommitLog(at(), place().dataDirectory()),
-                isLearner ? new RecoveryCheck.SelfPromoted(member(), at()) : committed,
-                undoRestoringCopy("restore the backup on " + at()),
+                new Action.CommitLog(address(), place().dataDirectory()),
+                isLearner ? new RecoveryCheck.SelfPromoted(member(), address()) : committed,
+                undoRestoringCopy("restore the backup on " + address()),
                 120);
     }
 
@@ -67,18 +68,18 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         var url = cluster.peerUrl(place());
         var steps = new ArrayList<>(HostSteps.installOverride(place(), forced, copyExistsCheck(), Risk.DISASTER));
         steps.add(new Step(
-                "Start " + unit() + " on " + at() + " as a cluster of one",
+                "Start " + unit() + " on " + address() + " as a cluster of one",
                 Risk.DISASTER,
-                at().value(),
+                address().value(),
                 new ClusterCheck.NoneAnswers(),
-                new Action.StartAlone(at(), unit(), url),
-                new RecoveryCheck.MayServe(member(), at()),
-                undoRestoringCopy("stop etcd on " + at() + " and restore its backup, unless etcd came up"),
+                new Action.StartAlone(address(), unit(), url),
+                new RecoveryCheck.MayServe(member(), address()),
+                undoRestoringCopy("stop etcd on " + address() + " and restore its backup, unless etcd came up"),
                 120));
         steps.add(new Step(
-                "Verify that " + at() + " is the only member",
+                "Verify that " + address() + " is the only member",
                 Risk.DISASTER,
-                at().value(),
+                address().value(),
                 new Check.Anything(),
                 new Action.Look(),
                 standsAloneCheck(),
@@ -88,11 +89,11 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
             // Also where none was read: an alarm may still be in the log, and a member that answers does not tell it.
             steps.add(new StoredAlarms(ask, List.of(chosen)).disarmStep());
             steps.add(VerifySteps.waitUntil(
-                    ask, "Wait until " + at() + " takes writes", new DataCheck.WritesAlone(member()), 600));
+                    ask, "Wait until " + address() + " takes writes", new DataCheck.WritesAlone(member()), 600));
         }
         steps.addAll(removeOverrideSteps());
         steps.add(new Step(
-                "Set the peer URL of " + at() + " to " + url,
+                "Set the peer URL of " + address() + " to " + url,
                 Risk.CHANGING,
                 member().hex(),
                 standsAloneCheck(),
@@ -111,7 +112,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                         ? StaticPodSteps.restartWithoutOverride(
                                 place(), forced, cluster.peerUrl(place()), standsAloneCheck(), Risk.DISASTER)
                         : HostSteps.removeOverride(place(), forced, standsAloneCheck(), Risk.CHANGING));
-        steps.add(steps.removeLast().sealing("the backup lacks the writes made since " + at() + " started alone"));
+        steps.add(steps.removeLast().sealing("the backup lacks the writes made since " + address() + " started alone"));
         if (needsSnapshot(cluster, chosen) && !pod) {
             steps.addAll(HostSteps.restartWithCurrentSettings(place(), standsAloneCheck()));
         }
@@ -123,22 +124,22 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         return new Undo.By(
                 words,
                 List.of(
-                        new Action.Fence(at(), unit()),
-                        new Action.SetAside(at(), place().dataDirectory(), cluster.fileSuffix() + KeptCopies.LONE),
-                        new Action.PutBack(at(), place().dataDirectory(), copySuffix())),
-                new HostCheck.NothingAside(at(), place().dataDirectory(), copySuffix()));
+                        new Action.Fence(address(), unit()),
+                        new Action.SetAside(address(), place().dataDirectory(), cluster.fileSuffix() + KeptCopies.LONE),
+                        new Action.PutBack(address(), place().dataDirectory(), copySuffix())),
+                new HostCheck.NothingAside(address(), place().dataDirectory(), copySuffix()));
     }
 
     private Undo undoKeepingData() {
         var actions = new ArrayList<Action>();
-        actions.add(new Action.Fence(at(), unit()));
-        actions.add(new Action.RemoveDropIn(at(), unit(), forced.path()));
-        forced.companion().ifPresent(file -> actions.add(new Action.RemoveSettings(at(), file.path())));
-        actions.add(new Action.UnmaskAndStart(at(), unit()));
+        actions.add(new Action.Fence(address(), unit()));
+        actions.add(new Action.RemoveDropIn(address(), unit(), forced.path()));
+        forced.companion().ifPresent(file -> actions.add(new Action.RemoveSettings(address(), file.path())));
+        actions.add(new Action.UnmaskAndStart(address(), unit()));
         return new Undo.By(
-                "restart " + at() + " alone with all its data, without force-new-cluster",
+                "restart " + address() + " alone with all its data, without force-new-cluster",
                 actions,
-                new RecoveryCheck.StartedWith(HostCheck.Computed.asIs(at(), place().unit())));
+                new RecoveryCheck.StartedWith(HostCheck.Computed.asIs(address(), place().unit())));
     }
 
     private Check standsAloneCheck() {
@@ -146,7 +147,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
     }
 
     private Check copyExistsCheck() {
-        return new HostCheck.DataEntry(at(), place().dataDirectory(), "member." + copySuffix() + ".sha256");
+        return new HostCheck.DataEntry(address(), place().dataDirectory(), "member." + copySuffix() + ".sha256");
     }
 
     /// This differs from the suffix of data that is set aside later.
@@ -170,7 +171,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         return place().unit().name();
     }
 
-    private Address at() {
+    private Address address() {
         return place().address();
     }
 }

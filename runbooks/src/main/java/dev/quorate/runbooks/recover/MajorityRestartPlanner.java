@@ -90,7 +90,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         running.forEach(place -> steps.add(HostSteps.holdStopped(place, Risk.DISASTER, new Check.Anything())));
         var check = new DataCheck.NotOverruled(furthest.address(), SurvivingMember.hostsOf(lacking));
         steps.add(VerifySteps.waitUntil(ask, "Compare the logs of the stopped members", check, 120));
-        running.forEach(place -> steps.add(HostSteps.unmaskForGood(place, new Check.Anything(), Risk.DISASTER)));
+        running.forEach(place -> steps.add(HostSteps.unmaskWithoutUndo(place, new Check.Anything(), Risk.DISASTER)));
         return steps;
     }
 
@@ -99,7 +99,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         var covered = new DataCheck.DownWithoutMore(one.log().member(), place.address());
         return place.unit().stopped()
                 ? List.of(startStep(place, covered))
-                : List.of(HostSteps.unmaskForGood(place, covered, Risk.DISASTER), startStep(place, covered));
+                : List.of(HostSteps.unmaskWithoutUndo(place, covered, Risk.DISASTER), startStep(place, covered));
     }
 
     private int countVoters(List<SurvivingMember> some) {

@@ -95,7 +95,7 @@ record NewClusterSteps(
     }
 
     /// Restores and starts all founders, which must be fenced, have no data, and have the source.
-    List<Step> restoreAndStart(Genesis genesis) {
+    List<Step> restoreAndStartSteps(Genesis genesis) {
         var steps = new ArrayList<Step>();
         places.forEach(place -> steps.add(restoreStep(place, walIdentity(place, genesis))));
         places.forEach(

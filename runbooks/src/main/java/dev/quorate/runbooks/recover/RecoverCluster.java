@@ -125,7 +125,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                 && SurvivingMember.findAt(host, cluster.hostsWithLog()).isPresent()) {
             var best = survivors.getFirst();
             return refusals.refuse(
-                    "What " + host + " holds is empty or from before a restore. " + best.describeHolding()
+                    "What " + host + " holds is empty or from before a restore. " + best.describeHostData()
                             + " of cluster " + best.log().cluster() + ".",
                     Remedy.ofCommand(new RebuildSource(cluster.seen()).recoverCommand(best.address())));
         }
@@ -135,7 +135,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                     survivors.isEmpty()
                             ? adviseRestore(cluster)
                             : Remedy.ofCommand(
-                                    cluster.describeSurvivors(SurvivingMember::describeHolding),
+                                    cluster.describeSurvivors(SurvivingMember::describeHostData),
                                     new RebuildSource(cluster.seen())
                                             .recoverCommand(survivors.getFirst().address())));
         }
@@ -161,7 +161,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         }
         var start =
                 new ForceNewClusterPlanner(ask, cluster, refusals, side.get().chooseSource(named));
-        return planUnlessBehind(side.get().stoppedMembers(), start);
+        return planIfMostData(side.get().stoppedMembers(), start);
     }
 
     private static Planned planFromSurvivor(
@@ -169,7 +169,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         var survivors = cluster.survivors();
         var stale = StaleMajority.find(ask, cluster);
         if (stale.isPresent()) {
-            return planUnlessBehind(
+            return planIfMostData(
                     stale.get().othersWithUniqueData(cluster),
                     new ForceNewClusterPlanner(ask, cluster, refusals, chosen));
         }
@@ -180,7 +180,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         if (!cluster.isMajority(whole)
                 || cluster.hasOutdatedPeerUrls()
                 || cluster.isOutvoted(survivors)
-                || whole.stream().anyMatch(one -> whole.stream().anyMatch(one::hasBegunAfter))) {
+                || whole.stream().anyMatch(one -> whole.stream().anyMatch(one::hasLaterHistory))) {
             return planSingleStart(ask, cluster, refusals, chosen);
         }
         var unknown =
@@ -227,10 +227,10 @@ public final class RecoverCluster extends BuiltInRunbook {
         if (chosen.dataExtent().isEmpty() && !others.isEmpty()) {
             return refuseIncomparable(refusals, chosen, others);
         }
-        return planUnlessBehind(others, new ForceNewClusterPlanner(ask, cluster, refusals, chosen));
+        return planIfMostData(others, new ForceNewClusterPlanner(ask, cluster, refusals, chosen));
     }
 
-    private static Planned planUnlessBehind(List<SurvivingMember> others, ForceNewClusterPlanner start) {
+    private static Planned planIfMostData(List<SurvivingMember> others, ForceNewClusterPlanner start) {
         var chosen = start.chosen();
         for (var more : others) {
             if (more.isAheadOf(chosen)) {
@@ -251,7 +251,8 @@ public final class RecoverCluster extends BuiltInRunbook {
         var unit = chosen.unit();
         return refusals.refuse(
                 "I cannot compare the data: " + chosen.describe() + ", and "
-                        + others.stream().map(SurvivingMember::describeHolding).collect(Collectors.joining(", ")) + ".",
+                        + others.stream().map(SurvivingMember::describeHostData).collect(Collectors.joining(", "))
+                        + ".",
                 Remedy.beforeAskingAgain(
                         unit.running()
                                 ? "Run `" + unit.stopCommand() + "` on " + at
@@ -268,7 +269,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                         + " members have their data and are started, on "
                         + started.stream().map(one -> one.address().value()).collect(Collectors.joining(", "))
                         + ". They form no quorum: they exit again or do not find each other. Nothing is lost yet.",
-                adviseOnHiddenQuorum(started, cluster) + describeKnownData(started) + " their journals (`journalctl -u "
+                adviseHealthCheck(started, cluster) + describeKnownData(started) + " their journals (`journalctl -u "
                         + started.getFirst().unit().name()
                         + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
                         + " clock skew. Delete nothing. If you cannot fix one of them, stop etcd"
@@ -276,7 +277,7 @@ public final class RecoverCluster extends BuiltInRunbook {
     }
 
     /// The files of a cluster to which nobody writes look the same with and without a quorum.
-    private static String adviseOnHiddenQuorum(List<SurvivingMember> started, ClusterWithoutQuorum cluster) {
+    private static String adviseHealthCheck(List<SurvivingMember> started, ClusterWithoutQuorum cluster) {
         var silent = started.stream()
                 .filter(one -> one.unit().running())
                 .filter(one -> one.isSilent(cluster.seen()))
@@ -295,11 +296,12 @@ public final class RecoverCluster extends BuiltInRunbook {
         return started.stream()
                 .filter(one -> one.dataExtent().isEmpty() && !known.isEmpty())
                 .findFirst()
-                .map(one -> known.stream().map(SurvivingMember::describeHolding).collect(Collectors.joining(", "))
-                        + ". I cannot read the data on "
-                        + one.address()
-                        + " while etcd runs there. It serves no clients now. If it may have newer data, run `"
-                        + one.unit().stopCommand() + "` there and ask again. Otherwise read")
+                .map(one ->
+                        known.stream().map(SurvivingMember::describeHostData).collect(Collectors.joining(", "))
+                                + ". I cannot read the data on "
+                                + one.address()
+                                + " while etcd runs there. It serves no clients now. If it may have newer data, run `"
+                                + one.unit().stopCommand() + "` there and ask again. Otherwise read")
                 .orElse("Read");
     }
 }

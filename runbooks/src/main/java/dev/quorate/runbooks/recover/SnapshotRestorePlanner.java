@@ -64,7 +64,7 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
             places.forEach(place ->
                     steps.add(sendSnapshotStep(place, new HostCheck.NoData(place.address(), place.dataDirectory()))));
         }
-        steps.addAll(anew.restoreAndStart(genesis));
+        steps.addAll(anew.restoreAndStartSteps(genesis));
         steps.addAll(anew.verifySteps(genesis));
         if (places.size() > 1 && anew.source().admitsBot()) {
             steps.add(VerifySteps.compareData(ask, places.size()));
@@ -145,14 +145,14 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private String describeDiscardedData(SurvivingMember one) {
         var warnings = new SnapshotWarnings(snapshot, cluster.seen());
         if (one.copy().filter(warnings::isFromAfterKeyLoss).isPresent()) {
-            return one.describeHolding()
+            return one.describeHostData()
                     + ", from after the keys were deleted. That data is moved aside, with all writes since.";
         }
         var isLess = one.copy()
                 .filter(Copy.of(snapshot, cluster.seen().lineage())::isAheadOf)
                 .isPresent();
         return isLess
-                ? one.describeHolding() + ", less than the snapshot. That data is moved aside."
+                ? one.describeHostData() + ", less than the snapshot. That data is moved aside."
                 : "WARNING: " + one.describe() + " still has data. " + BotCommand.recover(one.address())
                         + " may lose less.";
     }

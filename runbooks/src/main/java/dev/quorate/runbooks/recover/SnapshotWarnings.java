@@ -42,7 +42,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
                                 .map(earlier -> " " + BotCommand.restore(earlier)
                                         + (lost.isLikelyIn(earlier) ? " does." : " may."))
                                 .orElse("")));
-        doubts.addAll(new KeptCopies(withRivalCopiesOnly(catalog, loss)).warnings(Copy.of(snapshot, seen.lineage())));
+        doubts.addAll(new KeptCopies(keepOnlyAlternatives(catalog, loss)).warnings(Copy.of(snapshot, seen.lineage())));
         return doubts;
     }
 
@@ -117,7 +117,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
 
     /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those with
     /// a flaw, and the last observation of a cluster that still has all of it.
-    private ClusterState withRivalCopiesOnly(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
+    private ClusterState keepOnlyAlternatives(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
         var snapshots = catalog.undamaged()
                 .filter(one -> catalog.findFlaw(one).isEmpty()
                         && loss.filter(lost -> lost.isBefore(one)).isEmpty())

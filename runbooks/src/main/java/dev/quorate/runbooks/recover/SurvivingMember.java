@@ -120,7 +120,7 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     }
 
     /// How far its data goes, for a sentence that compares two.
-    String describeHolding() {
+    String describeHostData() {
         return place.address() + " holds " + describeAmount();
     }
 
@@ -146,7 +146,7 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     }
 
     /// Whether it has writes of another history. A member that joined after the other's last write would be ahead.
-    boolean hasBegunAfter(SurvivingMember other) {
+    boolean hasLaterHistory(SurvivingMember other) {
         var born = dataTimes().flatMap(DataTimes::born);
         var theirs = other.dataTimes();
         if (copy.isEmpty() || isEmpty() || other.isEmpty() || isAheadOf(other) || born.isEmpty() || theirs.isEmpty()) {

@@ -58,13 +58,13 @@ public final class RenewCertificates extends BuiltInRunbook {
         var hosts = seen.hosts().stream()
                 .flatMap(view -> RenewalHost.of(view, members, seen).stream())
                 .sorted(Comparator.comparing((RenewalHost host) -> !host.hasExpired())
-                        .thenComparing(RenewalHost::at))
+                        .thenComparing(RenewalHost::address))
                 .toList();
         if (hosts.isEmpty()) {
             return refuseWithoutHosts(seen, refusals, members);
         }
         var refusal = refuseSharedHost(members, refusals)
-                .or(() -> BlockingFindings.findForRenewal(seen).map(refusals::forCause))
+                .or(() -> BlockingFindings.findRenewalBlocker(seen).map(refusals::forCause))
                 .or(() -> hosts.stream()
                         .flatMap(host -> host.findFault().stream())
                         .findFirst()

@@ -75,7 +75,7 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
         };
     }
 
-    Address at() {
+    Address address() {
         return place.address();
     }
 
@@ -88,7 +88,7 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
         return found.hasExpiredPort(seen.at());
     }
 
-    boolean isDue() {
+    boolean expiresSoon() {
         return found.earliestExpiry(KeyPair::current)
                 .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.DUE)))
                 .isPresent();
@@ -130,8 +130,8 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     }
 
     /// Whether its certificates are due, and the plan has no way to new ones.
-    boolean staysDue() {
-        return !getsNewFiles() && isDue() && (found.stalePorts().isEmpty() || hasExpiredFile());
+    boolean staysUnrenewed() {
+        return !getsNewFiles() && expiresSoon() && (found.stalePorts().isEmpty() || hasExpiredFile());
     }
 
     private boolean hasExpiredFile() {
@@ -143,7 +143,9 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     boolean needsRestart() {
         var rereads = place.version().isAtLeast(3, 3, 4)
                 || (place.version().isAtLeast(3, 2, 19) && !place.version().isAtLeast(3, 3, 0));
-        return place.unit().running() && !staysDue() && (!found.stalePorts().isEmpty() || (getsNewFiles() && !rereads));
+        return place.unit().running()
+                && !staysUnrenewed()
+                && (!found.stalePorts().isEmpty() || (getsNewFiles() && !rereads));
     }
 
     /// Returns the folder, if etcd uses the files that kubeadm makes and no others.
@@ -162,11 +164,11 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     Optional<String> explainKubeadmObstacle() {
         return kubeadmFolder().flatMap(folder -> {
             if (!found.hasKubeadm()) {
-                return Optional.of("kubeadm is not installed on " + at() + ".");
+                return Optional.of("kubeadm is not installed on " + address() + ".");
             }
             return Optional.of(folder + "/etcd/ca.key")
                     .filter(key -> !found.authorityKey().equals(Optional.of(key)))
-                    .map(key -> "kubeadm cannot sign on " + at() + ", because " + key + " is not there.");
+                    .map(key -> "kubeadm cannot sign on " + address() + ", because " + key + " is not there.");
         });
     }
 
@@ -184,13 +186,13 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
 
     /// Returns what is known to be wrong before anything runs.
     Optional<CertificateValidator.Fault> findFault() {
-        var review = new CertificateValidator(seen, at(), found);
+        var review = new CertificateValidator(seen, address(), found);
         return switch (certificateSource()) {
             case STAGED -> review.checkStaged();
             case COMMAND -> Optional.empty();
             case KUBEADM ->
                 Optional.ofNullable(found.authorities().get(Use.CLIENT)).flatMap(review::checkSigner);
-            case NONE -> staysDue() ? Optional.empty() : review.checkReplaced();
+            case NONE -> staysUnrenewed() ? Optional.empty() : review.checkReplaced();
         };
     }
 
@@ -199,26 +201,28 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     List<Step> steps(Ask ask, boolean rejoins) {
         var suffix = FileTimestamp.suffix(seen);
         var fit = new CertificateCheck.NewFilesFit(
-                at(), found.hasStaged() ? found.fingerprint(KeyPair::stagedOrCurrent) : "");
-        var check = VerifySteps.waitUntil(ask, "Check the new certificates on " + at(), fit, CHECK_SECONDS);
+                address(), found.hasStaged() ? found.fingerprint(KeyPair::stagedOrCurrent) : "");
+        var check = VerifySteps.waitUntil(ask, "Check the new certificates on " + address(), fit, CHECK_SECONDS);
         var install = installStep(fit, rejoins);
         return switch (certificateSource()) {
             case STAGED -> List.of(check, install);
             case COMMAND -> {
                 var command = seen.exam().certificates().command().orElseThrow();
                 var paths = new TlsFiles(place.unit()).pathsByVariable();
-                var renew = new Action.RenewWithCommand(at(), found.listFiles(), suffix, command, paths);
-                yield List.of(renewStep("Run the renewal command on " + at(), renew), check, install);
+                var renew = new Action.RenewWithCommand(address(), found.listFiles(), suffix, command, paths);
+                yield List.of(renewStep("Run the renewal command on " + address(), renew), check, install);
             }
             case KUBEADM -> {
                 var folder = kubeadmFolder().orElseThrow();
-                var renew = new Action.RenewWithKubeadm(at(), filesForKubeadm(), suffix, folder);
-                yield List.of(renewStep("Have kubeadm make new certificates on " + at(), renew), check, install);
+                var renew = new Action.RenewWithKubeadm(address(), filesForKubeadm(), suffix, folder);
+                yield List.of(renewStep("Have kubeadm make new certificates on " + address(), renew), check, install);
             }
             case NONE -> {
-                var replaced = new CertificateCheck.ReplacedFit(at());
-                var title = "Check the certificates on " + at();
-                yield staysDue() ? List.of() : List.of(VerifySteps.waitUntil(ask, title, replaced, CHECK_SECONDS));
+                var replaced = new CertificateCheck.ReplacedFit(address());
+                var title = "Check the certificates on " + address();
+                yield staysUnrenewed()
+                        ? List.of()
+                        : List.of(VerifySteps.waitUntil(ask, title, replaced, CHECK_SECONDS));
             }
         };
     }
@@ -227,14 +231,14 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
         return new Step(
                 title,
                 Risk.CHANGING,
-                at().value(),
-                new CertificateCheck.OldInPlace(at(), found.fingerprint(KeyPair::current)),
+                address().value(),
+                new CertificateCheck.OldInPlace(address(), found.fingerprint(KeyPair::current)),
                 action,
-                new CertificateCheck.NewFiles(at(), true),
+                new CertificateCheck.NewFiles(address(), true),
                 new Undo.By(
-                        "remove the new certificates on " + at() + ", which etcd does not use",
-                        List.of(new Action.DiscardCertificates(at(), found.listFiles(), action.suffix())),
-                        new CertificateCheck.NewFiles(at(), false)),
+                        "remove the new certificates on " + address() + ", which etcd does not use",
+                        List.of(new Action.DiscardCertificates(address(), found.listFiles(), action.suffix())),
+                        new CertificateCheck.NewFiles(address(), false)),
                 RENEW_SECONDS);
     }
 
@@ -243,20 +247,20 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
         var old = found.fingerprint(KeyPair::current);
         var suffix = FileTimestamp.suffix(seen);
         var step = new Step(
-                "Put the new certificates in place on " + at() + ", and keep the old ones",
+                "Put the new certificates in place on " + address() + ", and keep the old ones",
                 Risk.CHANGING,
-                at().value(),
+                address().value(),
                 fit,
                 new Action.InstallCertificates(
-                        at(),
+                        address(),
                         found.listFiles(),
                         suffix,
                         Optional.of(seat.peerUrl()).filter(_ -> rejoins)),
-                new CertificateCheck.NewInPlace(at(), old),
+                new CertificateCheck.NewInPlace(address(), old),
                 new Undo.By(
-                        "put the old certificates back on " + at(),
-                        List.of(new Action.RestoreCertificates(at(), found.listFiles(), suffix)),
-                        new CertificateCheck.OldInPlace(at(), old)),
+                        "put the old certificates back on " + address(),
+                        List.of(new Action.RestoreCertificates(address(), found.listFiles(), suffix)),
+                        new CertificateCheck.OldInPlace(address(), old)),
                 CHECK_SECONDS);
         return hasExpired() ? step.forGood() : step;
     }

@@ -39,7 +39,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
         var steps = new ArrayList<Step>();
         if (!members.quorum().holds() && hosts.stream().anyMatch(host -> host.hasExpired() && host.getsNewFiles())) {
             var check = new CertificateCheck.SafeToReconnect(
-                    hosts.stream().map(RenewalHost::at).toList(),
+                    hosts.stream().map(RenewalHost::address).toList(),
                     cluster,
                     members.quorum().voters());
             if (check.judgeElection(seen) instanceof StartVerdict.Unsafe unsafe) {
@@ -58,7 +58,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
         var remarks = new RenewalRemarks(this, starts);
         var unmet = steps.stream().anyMatch(Step::changes)
                 ? Optional.<Refusal>empty()
-                : remarks.refuseIfPointless(refusals);
+                : remarks.refuseIfNothingRenewed(refusals);
         if (unmet.isPresent()) {
             return unmet.get();
         }
@@ -84,9 +84,9 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                 .filter(host -> !host.place().unit().stopped() && hasLostData(host))
                 .findFirst()
                 .map(host -> refusals.refuse(
-                        why + host.at() + " would vote in it without the data that it has acknowledged.",
+                        why + host.address() + " would vote in it without the data that it has acknowledged.",
                         Remedy.beforeAskingAgain(
-                                "Run `" + host.place().unit().stopCommand() + "` on " + host.at() + ".")))
+                                "Run `" + host.place().unit().stopCommand() + "` on " + host.address() + ".")))
                 .orElseGet(() -> refusals.refuse(why + unsafe.why(), unsafe.remedy()));
     }
 
@@ -95,7 +95,8 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                         .dataFacts()
                         .filter(data -> data.wal().isEmpty() || data.damaged())
                         .isPresent()
-                || new StartSafety(seen, host.at(), cluster, members.quorum().voters())
+                || new StartSafety(
+                                seen, host.address(), cluster, members.quorum().voters())
                         .defect()
                         .isPresent();
     }
@@ -112,7 +113,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
 
     /// A member that is down for another reason proves nothing, and must not hold up the others.
     boolean isVerifiedAtOnce(RenewalHost host) {
-        return !host.staysDue()
+        return !host.staysUnrenewed()
                 && !host.needsRestart()
                 && (host.isHealthy() || (isHealthUnknown() && !host.hasExpired()));
     }
@@ -154,7 +155,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
             var asked = hosts.stream()
                     .filter(host -> host.found().connections().healthy().isPresent())
                     .filter(host -> voting.contains(host.seat().peerUrl()))
-                    .map(RenewalHost::at)
+                    .map(RenewalHost::address)
                     .toList();
             if (!asked.isEmpty()) {
                 steps.add(VerifySteps.waitUntil(
@@ -178,11 +179,11 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
     }
 
     private Optional<Step> verifyServedStep(RenewalHost host, List<Use> ports, int waitSeconds) {
-        var title = "Verify that " + host.at() + " serves the new certificates";
+        var title = "Verify that " + host.address() + " serves the new certificates";
         return ports.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        VerifySteps.waitUntil(ask, title, new CertificateCheck.Served(host.at(), ports), waitSeconds));
+                : Optional.of(VerifySteps.waitUntil(
+                        ask, title, new CertificateCheck.Served(host.address(), ports), waitSeconds));
     }
 
     private Arithmetic membersAfter(List<Step> steps) {

@@ -71,14 +71,14 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     }
 
     /// For a plan that would change nothing: refuses it if something is still to be done.
-    Optional<Refusal> refuseIfPointless(RefusalFactory refusals) {
-        var due = renewal.hosts().stream().filter(RenewalHost::staysDue).toList();
+    Optional<Refusal> refuseIfNothingRenewed(RefusalFactory refusals) {
+        var due = renewal.hosts().stream().filter(RenewalHost::staysUnrenewed).toList();
         if (due.isEmpty()) {
             return renewal.hosts().stream()
                     .filter(RenewalHost::needsRestart)
                     .findFirst()
                     .map(host -> refusals.refuse(
-                            "etcd on " + host.at() + " needs a restart to pick up its new certificates. "
+                            "etcd on " + host.address() + " needs a restart to pick up its new certificates. "
                                     + starts.explainNoRestart(host).orElseThrow(),
                             "Restart it by hand, while the other members are healthy."));
         }
@@ -92,7 +92,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
         var sign = new Cure.ByHand(
                 "Have the same CA sign new ones for the same names and usages. Put each beside its old file, as "
                         + files.getFirst() + TlsFiles.STAGED + ", and likewise a new key. To see the old names and"
-                        + " usages, in a root shell on " + first.at() + ":",
+                        + " usages, in a root shell on " + first.address() + ":",
                 files.stream().map(INSPECTION::concat).toList());
         var why = "I have no new certificates for " + listHosts(due) + ". " + obstacle;
         return Optional.of(refusals.refuse(why, Remedy.of(List.of(sign)).thenAskAgain()));
@@ -103,7 +103,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .map(host -> RenewalHost.explainLeftOut(host, seen()) + " Its certificates stay as they are.");
         var due = groupByHosts(host -> Optional.of(
                         "I have no new certificates for " + HOSTS + ". The old ones " + describeOldExpiry(host) + ".")
-                .filter(_ -> host.staysDue()));
+                .filter(_ -> host.staysUnrenewed()));
         return Stream.concat(absent, due.stream()).toList();
     }
 
@@ -118,7 +118,9 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     private List<String> describeUnrenewed() {
         var hosts = Stream.concat(
                         absentHosts(),
-                        renewal.hosts().stream().filter(RenewalHost::staysDue).map(RenewalHost::at))
+                        renewal.hosts().stream()
+                                .filter(RenewalHost::staysUnrenewed)
+                                .map(RenewalHost::address))
                 .map(Address::value)
                 .collect(Collectors.joining(", "));
         return hosts.isEmpty()
@@ -142,7 +144,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
             case NONE ->
                 Optional.of("On " + HOSTS + ", I check the certificates that are in place. They "
                                 + describeOldExpiry(host) + ".")
-                        .filter(_ -> !host.staysDue());
+                        .filter(_ -> !host.staysUnrenewed());
         };
     }
 
@@ -281,7 +283,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     }
 
     private static String listHosts(List<RenewalHost> hosts) {
-        return hosts.stream().map(host -> host.at().value()).collect(Collectors.joining(", "));
+        return hosts.stream().map(host -> host.address().value()).collect(Collectors.joining(", "));
     }
 
     private ClusterState seen() {

@@ -60,7 +60,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
             return Optional.of("I could not watch it come back, because etcd turns me away.");
         }
         var member = health.member(host.seat().id()).orElseThrow();
-        if (VersionStep.of(seen(), member, host.at())
+        if (VersionStep.of(seen(), member, host.address())
                 .filter(step -> step.kind() != VersionStep.Kind.NONE)
                 .isPresent()) {
             return Optional.of("A restart would also change its version.");
@@ -68,9 +68,10 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
         var url = host.seat().peerUrl();
         return renewal.hosts().stream()
                 .filter(other ->
-                        !other.equals(host) && other.hasExpired() && (other.needsRestart() || other.staysDue()))
+                        !other.equals(host) && other.hasExpired() && (other.needsRestart() || other.staysUnrenewed()))
                 .findFirst()
-                .map(other -> "It could not connect to " + other.at() + " again, which shows an expired certificate.")
+                .map(other ->
+                        "It could not connect to " + other.address() + " again, which shows an expired certificate.")
                 .or(() -> Guard.objection(new Change.Stop(member.id()), health, url)
                         .filter(objection -> objection.reason() != Guard.Reason.LEADER)
                         .map(Guard.Objection::why));
@@ -92,10 +93,10 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
         return unit.stopped()
                 && !renewal.members().quorum().holds()
                 && !renewal.isHealthUnknown()
-                && !host.staysDue()
+                && !host.staysUnrenewed()
                 && (!unit.isPod() || unit.startsAtBoot())
                 && findHostObstacle(host).isEmpty()
-                && StartGate.judge(StartRequest.toRejoin(host.at(), renewal.cluster(), voterCount()), seen())
+                && StartGate.judge(StartRequest.toRejoin(host.address(), renewal.cluster(), voterCount()), seen())
                         instanceof StartVerdict.Safe;
     }
 
@@ -115,15 +116,15 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
             return steps;
         }
         return List.of(
-                HostSteps.stopAndMask(place, Risk.CHANGING, new CureCheck.ServesNobody(host.at())),
-                HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING),
+                HostSteps.stopAndMask(place, Risk.CHANGING, new CureCheck.ServesNobody(host.address())),
+                HostSteps.unmaskWithoutUndo(place, new Check.Anything(), Risk.CHANGING),
                 startStep(host));
     }
 
     /// Only its process can be seen, until enough others have their new certificates too.
     private Step startStep(RenewalHost host) {
-        var safe = new CureCheck.SafeToStart(host.at(), renewal.cluster(), voterCount());
-        var runs = new HostCheck.Runs(host.at(), host.place().unit().name());
+        var safe = new CureCheck.SafeToStart(host.address(), renewal.cluster(), voterCount());
+        var runs = new HostCheck.Runs(host.address(), host.place().unit().name());
         return HostSteps.startEtcd(host.place(), host.seat().peerUrl(), Risk.CHANGING, safe, runs, START_SECONDS);
     }
 

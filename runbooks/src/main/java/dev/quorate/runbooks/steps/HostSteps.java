@@ -242,7 +242,7 @@ public final class HostSteps {
     }
 
     /// Like `unmaskUnchanged`, but the unit stays unmasked if later steps are undone.
-    public static Step unmaskForGood(EtcdHost place, Check before, Risk risk) {
+    public static Step unmaskWithoutUndo(EtcdHost place, Check before, Risk risk) {
         return unmaskUnchanged(place, before, risk).forGood();
     }
 

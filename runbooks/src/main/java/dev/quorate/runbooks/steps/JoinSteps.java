@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// - `suffix`: the suffix for the names of what is set aside
 public record JoinSteps(
         EtcdHost place, Url peerUrl, ClusterId cluster, Version version, UnitOverrides overrides, String suffix) {
-    private Address at() {
+    private Address address() {
         return place.address();
     }
 
@@ -32,7 +32,7 @@ public record JoinSteps(
         return place.unit().name();
     }
 
-    private String data() {
+    private String dataDirectory() {
         return place.dataDirectory();
     }
 
@@ -57,12 +57,12 @@ public record JoinSteps(
     public List<Step> joinAsReplacement() {
         var release = new Undo.By(
                 isPod()
-                        ? "start kubelet on " + at() + " without etcd"
-                        : "unmask " + unit() + " on " + at() + " and leave its data aside",
+                        ? "start kubelet on " + address() + " without etcd"
+                        : "unmask " + unit() + " on " + address() + " and leave its data aside",
                 isPod()
-                        ? List.of(new Action.Disable(at(), unit()), new Action.UnmaskAndStart(at(), unit()))
-                        : List.of(new Action.UnmaskAndReload(at(), unit())),
-                new HostCheck.Unmasked(at(), unit()));
+                        ? List.of(new Action.Disable(address(), unit()), new Action.UnmaskAndStart(address(), unit()))
+                        : List.of(new Action.UnmaskAndReload(address(), unit())),
+                new HostCheck.Unmasked(address(), unit()));
         return joinAsVoter(HostSteps.moveDataAside(place, suffix, Risk.CHANGING, release));
     }
 
@@ -90,9 +90,11 @@ public record JoinSteps(
             steps.add(addMemberStep());
         }
         var undo = new Undo.By(
-                "stop etcd on " + at() + " and move its new data aside",
-                List.of(new Action.Fence(at(), unit()), new Action.SetAside(at(), data(), suffix + "-joined")),
-                new HostCheck.NoData(at(), data()));
+                "stop etcd on " + address() + " and move its new data aside",
+                List.of(
+                        new Action.Fence(address(), unit()),
+                        new Action.SetAside(address(), dataDirectory(), suffix + "-joined")),
+                new HostCheck.NoData(address(), dataDirectory()));
         steps.add(startStep(Risk.CHANGING, undo));
         if (joinsAsLearner()) {
             steps.addAll(overrides.lifted().map(this::defragmentSteps).orElseGet(() -> List.of(catchUpStep())));
@@ -115,13 +117,17 @@ public record JoinSteps(
     private List<Step> defragmentSteps(QuotaOverride lifted) {
         var steps = new ArrayList<Step>();
         steps.add(waitStep(
-                "Wait until the learner on " + at() + " has replayed the log", new SpaceCheck.Replayed(peerUrl), 3600));
+                "Wait until the learner on " + address() + " has replayed the log",
+                new SpaceCheck.Replayed(peerUrl),
+                3600));
         steps.add(stopAndMask(answersCheck()).forGood());
         HostSteps.installOverride(place, overrides, new Check.Anything(), Risk.CHANGING)
                 .forEach(step -> steps.add(step.forGood()));
-        steps.add(startAgain("Defragment the learner on " + at() + " and start it"));
+        steps.add(startAgain("Defragment the learner on " + address() + " and start it"));
         steps.add(waitStep(
-                "Verify that " + at() + " is below its quota", new SpaceCheck.FitsQuota(peerUrl, lifted.quota()), 30));
+                "Verify that " + address() + " is below its quota",
+                new SpaceCheck.FitsQuota(peerUrl, lifted.quota()),
+                30));
         return steps;
     }
 
@@ -131,10 +137,11 @@ public record JoinSteps(
         }
         var steps = new ArrayList<Step>();
         steps.add(stopAndMask(answersCheck()).forGood());
-        steps.add(HostSteps.removeDropIn(place, overrides, new HostCheck.Fenced(at(), unit()), Risk.CHANGING));
+        steps.add(HostSteps.removeDropIn(place, overrides, new HostCheck.Fenced(address(), unit()), Risk.CHANGING));
         overrides.companion().ifPresent(file -> steps.add(HostSteps.removeSettings(place, file, Risk.CHANGING)));
-        steps.add(HostSteps.unmaskForGood(place, new HostCheck.DropInGone(at(), overrides.path()), Risk.CHANGING));
-        steps.add(startAgain("Start " + unit() + " on " + at() + " with its own quota"));
+        steps.add(HostSteps.unmaskWithoutUndo(
+                place, new HostCheck.DropInGone(address(), overrides.path()), Risk.CHANGING));
+        steps.add(startAgain("Start " + unit() + " on " + address() + " with its own quota"));
         return steps;
     }
 
@@ -142,9 +149,9 @@ public record JoinSteps(
         return new Step(
                 title,
                 Risk.CHANGING,
-                at().value(),
+                address().value(),
                 new Check.Anything(),
-                new Action.Start(at(), unit(), peerUrl),
+                new Action.Start(address(), unit(), peerUrl),
                 answersCheck(),
                 new Undo.NotNeeded(),
                 250);
@@ -159,7 +166,8 @@ public record JoinSteps(
     }
 
     private List<Step> installOverride() {
-        return HostSteps.installOverride(place, overrides, new HostCheck.NoData(at(), data()), Risk.CHANGING);
+        return HostSteps.installOverride(
+                place, overrides, new HostCheck.NoData(address(), dataDirectory()), Risk.CHANGING);
     }
 
     /// Like `rejoin`, for joining a lone voter without learners. The quorum is lost from the add until the
@@ -178,7 +186,7 @@ public record JoinSteps(
                 new Undo.Impossible("etcd cannot remove a member while it has no quorum"),
                 60));
         steps.add(startStep(
-                Risk.DISASTER, new Undo.Impossible("the cluster would lose its quorum if " + at() + " stopped")));
+                Risk.DISASTER, new Undo.Impossible("the cluster would lose its quorum if " + address() + " stopped")));
         return steps;
     }
 
@@ -203,7 +211,7 @@ public record JoinSteps(
     }
 
     private Check answersCheck() {
-        return new ClusterCheck.Answers(at(), unit(), peerUrl);
+        return new ClusterCheck.Answers(address(), unit(), peerUrl);
     }
 
     private Step addMemberStep() {
@@ -220,18 +228,18 @@ public record JoinSteps(
 
     private Undo removeMemberUndo() {
         return new Undo.By(
-                "remove the new member " + at(),
+                "remove the new member " + address(),
                 List.of(new Action.RemoveAdded(peerUrl)),
                 new ClusterCheck.NobodyAt(peerUrl));
     }
 
     private Step startStep(Risk risk, Undo undo) {
         return new Step(
-                "Start " + unit() + " on " + at() + " as a new member",
+                "Start " + unit() + " on " + address() + " as a new member",
                 risk,
-                at().value(),
-                new HostCheck.NoData(at(), data()),
-                new Action.Start(at(), unit(), peerUrl),
+                address().value(),
+                new HostCheck.NoData(address(), dataDirectory()),
+                new Action.Start(address(), unit(), peerUrl),
                 answersCheck(),
                 undo,
                 120);
@@ -239,7 +247,7 @@ public record JoinSteps(
 
     private Step catchUpStep() {
         return waitStep(
-                "Wait until the learner on " + at() + " has caught up",
+                "Wait until the learner on " + address() + " has caught up",
                 new ClusterCheck.CaughtUp(peerUrl, ClusterCheck.CaughtUp.CLOSE_ENOUGH),
                 3600);
     }
@@ -250,7 +258,7 @@ public record JoinSteps(
 
     private Step promoteStep() {
         return new Step(
-                "Promote the learner on " + at() + " to voter",
+                "Promote the learner on " + address() + " to voter",
                 Risk.CHANGING,
                 peerUrl.toString(),
                 new ClusterCheck.CaughtUp(peerUrl, ClusterCheck.CaughtUp.CLOSE_ENOUGH),

@@ -65,7 +65,7 @@ public record RemovalSteps(PlanContext now, Member member, Optional<EtcdHost> pl
         var empty = new HostCheck.NoData(host.address(), host.dataDirectory());
         return (host.unit().startsAtBoot() || host.unit().enablement().equals("disabled"))
                         && host.host().facts().dependents().listEtcdStarters().isEmpty()
-                ? Optional.of(HostSteps.unmaskForGood(host, empty, Risk.CHANGING))
+                ? Optional.of(HostSteps.unmaskWithoutUndo(host, empty, Risk.CHANGING))
                 : Optional.empty();
     }
 

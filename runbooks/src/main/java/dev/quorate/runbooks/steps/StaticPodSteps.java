@@ -24,7 +24,7 @@ public final class StaticPodSteps {
                 HostSteps.stopAndMask(place, risk, serves).forGood(),
                 HostSteps.removeDropIn(place, overrides, fenced, risk),
                 HostSteps.removeSettings(place, overrides.companion().orElseThrow(), risk),
-                HostSteps.unmaskForGood(place, new HostCheck.DropInGone(at, overrides.path()), risk),
+                HostSteps.unmaskWithoutUndo(place, new HostCheck.DropInGone(at, overrides.path()), risk),
                 new Step(
                         "Start etcd on " + at + " from its own manifest",
                         risk,

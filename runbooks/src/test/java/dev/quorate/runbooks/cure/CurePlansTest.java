@@ -109,8 +109,8 @@ class CurePlansTest {
     void data_that_must_not_start_gets_its_owner_and_stays_stopped() {
         var plan = new RunbookCall(new FixOwner(), "fix owner on 10.0.1.2", roots(stop(stopped(), 2, 90))).plan();
 
-        assertThat(plan.actionsOfType(Action.ChangeOwner.class)).hasSize(1);
-        assertThat(plan.actionsOfType(Action.Start.class)).isEmpty();
+        assertThat(plan.actions(Action.ChangeOwner.class)).hasSize(1);
+        assertThat(plan.actions(Action.Start.class)).isEmpty();
     }
 
     static Stream<Refused> cases() {

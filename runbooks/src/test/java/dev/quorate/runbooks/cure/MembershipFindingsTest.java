@@ -195,7 +195,7 @@ class MembershipFindingsTest {
 
         var plan = (Plan) planned("remove member " + Scene.id(4), scene);
 
-        assertThat(plan.actionsOfType(Action.OnHost.class)).isEmpty();
+        assertThat(plan.actions(Action.OnHost.class)).isEmpty();
     }
 
     @Test

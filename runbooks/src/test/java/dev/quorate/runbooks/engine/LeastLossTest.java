@@ -44,7 +44,7 @@ class LeastLossTest {
             IntStream.range(0, writes).forEach(_ -> bot.cluster.write());
             bot.cluster.kill(2);
             bot.cluster.wipe(3);
-            var _ = bot.cluster.act(
+            var _ = bot.cluster.execute(
                     new Action.SetAside(new Address("10.0.1.2"), "/var/lib/etcd2", suffix), Duration.ZERO);
 
             var answer = bot.answer("alice", "diagnose");

@@ -66,7 +66,7 @@ final class NearlyFullDiskTest {
 
             var shown = (Notice.CardShown) room.reply("alice", "restore cluster from latest because it is time");
 
-            assertThat(shown.card().request().plan().actionsOfType(Action.SaveSnapshot.class))
+            assertThat(shown.card().request().plan().actions(Action.SaveSnapshot.class))
                     .isEmpty();
             assertThat(shown.text()).contains("so I save none").doesNotContain("It becomes `latest`");
         }

@@ -40,7 +40,7 @@ final class SharedChatTest {
     private final ScriptedChat here = new ScriptedChat("console");
     private final ScriptedChat there = new ScriptedChat("console");
     private final StandbyRelay relay =
-            new StandbyRelay(store.outbox(), "console", (place, notice, _) -> there.tell(place, notice));
+            new StandbyRelay(store.outbox(), "console", (place, notice, _) -> there.showNotice(place, notice));
     private Optional<String> leader = Optional.of("ada");
     private final StandbyConsoleHandler standby =
             new StandbyConsoleHandler(there, new Grammar(Runbooks.all()), store.inbox(), () -> leader, people, clock);

@@ -107,7 +107,7 @@ final class MemoryBot implements ChatPort.Live {
     /// Ends the thread's turn, so that the operator can react to the line before the run goes on.
     @Override
     @SuppressWarnings("ThreadPriorityCheck")
-    public void tell(Place place, Notice notice) {
+    public void showNotice(Place place, Notice notice) {
         post(notice);
         Thread.yield();
     }

@@ -256,7 +256,7 @@ class MemoryStage implements Stage {
                 yield words[1].equals("start") ? new Action.Mount(at, DATA, true) : new Action.Reload(at, UNIT);
             }
         };
-        var _ = cluster.act(action, EFFECT);
+        var _ = cluster.execute(action, EFFECT);
         awaitEffect();
     }
 

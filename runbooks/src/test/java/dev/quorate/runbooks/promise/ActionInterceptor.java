@@ -29,7 +29,7 @@ record ActionInterceptor(SimulatedCluster cluster, Supplier<Optional<CallOutcome
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
         changing.run();
         return ENOUGH;
     }

@@ -232,7 +232,7 @@ class AfterRestoreTest {
         try (var bot = withSnapshot("3.6.7")) {
             bot.cluster.comeBackAt(5_000_000_000L, ALL);
             ALL.forEach(bot.cluster::kill);
-            var _ = bot.cluster.act(new Action.SetAside(new Address("10.0.1.1"), "/var/lib/etcd2", "old"), SOON);
+            var _ = bot.cluster.execute(new Action.SetAside(new Address("10.0.1.1"), "/var/lib/etcd2", "old"), SOON);
             bot.cluster.comeBackAt(1, List.of(2, 3));
             ALL.forEach(bot.cluster::kill);
 

@@ -53,7 +53,7 @@ class DeletedKeysTest {
     }
 
     private String restore() {
-        return BotCommand.restore(bot.cluster.snapshots().getLast()).typed();
+        return BotCommand.restore(bot.cluster.listSnapshots().getLast()).typed();
     }
 
     @Test
@@ -129,7 +129,7 @@ class DeletedKeysTest {
         bot.cluster.wipe(2);
         finishes("replace member 10.0.1.2");
 
-        assertThat(bot.cluster.snapshots()).hasSize(2);
+        assertThat(bot.cluster.listSnapshots()).hasSize(2);
         assertThat(bot.answer("alice", "health")).contains("needs attention", "were deleted");
     }
 }

@@ -158,9 +158,9 @@ class EverywhereTest {
                         .text())
                 .contains(both);
         var plan = recovering(scene, 4);
-        assertThat(plan.actionsOfType(Action.StartAlone.class).map(Action.StartAlone::host))
+        assertThat(plan.actions(Action.StartAlone.class).map(Action.StartAlone::host))
                 .containsExactly(Scene.address(4));
-        assertThat(plan.actionsOfType(Action.SetAside.class)).hasSize(3);
+        assertThat(plan.actions(Action.SetAside.class)).hasSize(3);
         assertThat(plan.remarks()).anyMatch(remark -> remark.startsWith("WARNING: " + both));
         assertThat(plan.forecast().last().voters()).isEqualTo(4);
     }

@@ -312,7 +312,7 @@ class FurthestCopyTest {
 
         assertThat(asking("10.0.1.1", scene)
                         .plan()
-                        .actionsOfType(Action.Fence.class)
+                        .actions(Action.Fence.class)
                         .map(fence -> fence.host().value()))
                 .startsWith("10.0.1.3", "10.0.1.4", "10.0.1.5", "10.0.1.2", "10.0.1.1");
     }
@@ -327,7 +327,7 @@ class FurthestCopyTest {
 
         assertThat(asking("10.0.1.1", scene)
                         .plan()
-                        .actionsOfType(Action.Fence.class)
+                        .actions(Action.Fence.class)
                         .map(fence -> fence.host().value()))
                 .startsWith("10.0.1.2", "10.0.1.3", "10.0.1.1");
     }
@@ -342,7 +342,7 @@ class FurthestCopyTest {
 
         assertThat(asking("10.0.1.1", scene)
                         .plan()
-                        .actionsOfType(Action.Fence.class)
+                        .actions(Action.Fence.class)
                         .map(fence -> fence.host().value()))
                 .startsWith("10.0.1.2", "10.0.1.3", "10.0.1.1");
     }

@@ -69,9 +69,9 @@ final class MovedMembersTest {
         var plan = recovery(stopped(3));
 
         assertThat(commands(stopped(3))).startsWith("fix peer url of 10.0.1.1", "recover cluster from 10.0.1.1");
-        assertThat(plan.actionsOfType(Action.UpdatePeerUrl.class).map(Action.UpdatePeerUrl::peerUrl))
+        assertThat(plan.actions(Action.UpdatePeerUrl.class).map(Action.UpdatePeerUrl::peerUrl))
                 .containsExactly(Scene.peer(1));
-        assertThat(plan.actionsOfType(Action.AddLearner.class).map(Action.AddLearner::peerUrl))
+        assertThat(plan.actions(Action.AddLearner.class).map(Action.AddLearner::peerUrl))
                 .containsExactly(Scene.peer(2), Scene.peer(3));
     }
 

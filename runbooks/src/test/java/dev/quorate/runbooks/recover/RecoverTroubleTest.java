@@ -250,7 +250,7 @@ class RecoverTroubleTest {
 
     private static void unmasks(TestBot bot, int number) {
         var host = new Address("10.0.1." + number);
-        var _ = bot.cluster.act(new Action.UnmaskAndReload(host, "etcd2.service"), Duration.ofSeconds(1));
+        var _ = bot.cluster.execute(new Action.UnmaskAndReload(host, "etcd2.service"), Duration.ofSeconds(1));
     }
 
     /// A running member does not report entries that it has not committed, and those may have been acknowledged.

@@ -109,11 +109,11 @@ class RunningRestoreTest {
         assertThat(end).startsWith("done: ").contains("3 voters, 3 healthy", "goes up to revision " + acknowledged);
         assertThat(id()).isNotEqualTo(old);
         assertThat(serving(1).orElseThrow().revision()).isGreaterThan(acknowledged + 999_999_000);
-        assertThat(bot.cluster.snapshots()).extracting(Snapshot::revision).containsExactly(44L, 41L);
+        assertThat(bot.cluster.listSnapshots()).extracting(Snapshot::revision).containsExactly(44L, 41L);
         assertThat(bot.record()).noneMatch(RunEvent.Advanced.class::isInstance);
         assertThat(bot.answer("alice", "health")).contains("is healthy");
         assertThat(end).contains("`save snapshot`");
-        var saved = bot.cluster.snapshots();
+        var saved = bot.cluster.listSnapshots();
         assertThat(bot.answer("alice", "preview " + RESTORE))
                 .contains("from " + saved.getLast().fileName());
         assertThat(bot.answer(
@@ -239,9 +239,9 @@ class RunningRestoreTest {
         aborts();
         bot.dieAndReturn();
 
-        assertThat(bot.cluster.snapshots()).hasSize(2);
+        assertThat(bot.cluster.listSnapshots()).hasSize(2);
         assertThat(bot.answer("alice", "preview " + RESTORE))
-                .contains("from " + bot.cluster.snapshots().getLast().fileName(), "right before a restore")
+                .contains("from " + bot.cluster.listSnapshots().getLast().fileName(), "right before a restore")
                 .doesNotContain("may lose less");
     }
 
@@ -250,8 +250,8 @@ class RunningRestoreTest {
         bot.clock.set(Duration.ofDays(-30));
 
         assertThat(restores("save snapshot").text()).startsWith("done: ");
-        assertThat(bot.cluster.snapshots()).hasSize(2);
+        assertThat(bot.cluster.listSnapshots()).hasSize(2);
         assertThat(bot.answer("alice", "preview " + RESTORE))
-                .contains("from " + bot.cluster.snapshots().getFirst().fileName());
+                .contains("from " + bot.cluster.listSnapshots().getFirst().fileName());
     }
 }

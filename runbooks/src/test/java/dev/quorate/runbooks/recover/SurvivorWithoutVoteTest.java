@@ -137,7 +137,7 @@ class SurvivorWithoutVoteTest {
     }
 
     private static long revisionOnDisk(TestBot bot) {
-        var read = bot.cluster.readLogInUse(Scene.address(2), "/var/lib/etcd2", Duration.ofSeconds(1));
+        var read = bot.cluster.readWalInUse(Scene.address(2), "/var/lib/etcd2", Duration.ofSeconds(1));
         return ((WalResult.Read) read).database().orElseThrow().revision();
     }
 

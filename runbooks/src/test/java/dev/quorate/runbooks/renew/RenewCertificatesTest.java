@@ -139,7 +139,7 @@ final class RenewCertificatesTest {
     }
 
     private static List<String> startedBy(Plan plan) {
-        return plan.actionsOfType(Action.Start.class)
+        return plan.actions(Action.Start.class)
                 .map(start -> start.host().value())
                 .toList();
     }
@@ -209,8 +209,8 @@ final class RenewCertificatesTest {
             draft.links = List.of(intermediate.signedBy(TestCertificate.CA, 900));
         }));
         var plan = plan();
-        assertThat(plan.actionsOfType(Action.InstallCertificates.class)).hasSize(3);
-        assertThat(plan.actionsOfType(Action.RenewWithCommand.class).map(Action.RenewWithCommand::host))
+        assertThat(plan.actions(Action.InstallCertificates.class)).hasSize(3);
+        assertThat(plan.actions(Action.RenewWithCommand.class).map(Action.RenewWithCommand::host))
                 .containsExactly(Scene.address(1), Scene.address(3));
         assertThat(plan.remarks())
                 .anyMatch(remark -> remark.contains("10.0.1.2") && remark.contains("end on 2027-11-22"));
@@ -294,7 +294,7 @@ final class RenewCertificatesTest {
         files.put(3, new CertificateFiles(3, -1));
         scene.silent(3);
         var plan = plan();
-        assertThat(plan.actionsOfType(Action.InstallCertificates.class).map(Action.InstallCertificates::host))
+        assertThat(plan.actions(Action.InstallCertificates.class).map(Action.InstallCertificates::host))
                 .containsExactly(Scene.address(3));
         assertThat(plan.forecast().last()).isEqualTo(new Quorum(3, 3));
     }

@@ -132,9 +132,9 @@ final class RenewalRunTest {
         }
 
         @Override
-        public CallOutcome act(Action.OnHost action, Duration deadline) {
+        public CallOutcome execute(Action.OnHost action, Duration deadline) {
             if (!(action instanceof Action.OnCertificates change)) {
-                return hosts().act(action, deadline);
+                return hosts().execute(action, deadline);
             }
             var at = action.host();
             var host = on(at);

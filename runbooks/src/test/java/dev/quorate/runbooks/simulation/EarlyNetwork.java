@@ -39,8 +39,8 @@ record EarlyNetwork(FaultyNetwork network) implements ForwardingEtcd, Forwarding
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return network.etcd().hash(endpoint, revision, deadline);
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
+        return network.etcd().readHash(endpoint, revision, deadline);
     }
 
     @Override
@@ -74,30 +74,30 @@ record EarlyNetwork(FaultyNetwork network) implements ForwardingEtcd, Forwarding
     }
 
     @Override
-    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
         network.process().breathe();
         return network.world().isCutOff(host)
                 ? new WalResult.NotRead(FaultyNetwork.CUT)
-                : network.hosts().readLog(host, dataDirectory, deadline);
+                : network.hosts().readWal(host, dataDirectory, deadline);
     }
 
     @Override
-    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
-        return readLog(host, dataDirectory, deadline);
+    public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
+        return readWal(host, dataDirectory, deadline);
     }
 
     @Override
-    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+    public Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
         return Shared.UNKNOWN;
     }
 
     @Override
-    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+    public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         return Optional.empty();
     }
 
     @Override
-    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return ActionResult.withoutView(act(action, deadline));
+    public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return ActionResult.withoutView(execute(action, deadline));
     }
 }

@@ -63,10 +63,10 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
         return made(action.toString(), Optional.of(action.host()), () -> {
             world.keeps(() -> world.checker.acts(action));
-            return world.cluster.act(action, deadline);
+            return world.cluster.execute(action, deadline);
         });
     }
 
@@ -108,8 +108,8 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public List<Snapshot> snapshots() {
-        return world.cluster.snapshots();
+    public List<Snapshot> listSnapshots() {
+        return world.cluster.listSnapshots();
     }
 
     @Override
@@ -127,12 +127,12 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
         return read(
                 "hash",
                 endpoint.address(),
                 new DataHash.Failed(CUT),
-                () -> world.cluster.hash(endpoint, revision, deadline));
+                () -> world.cluster.readHash(endpoint, revision, deadline));
     }
 
     @Override
@@ -179,39 +179,45 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
         return read(
                 "readLog",
                 host,
                 new WalResult.NotRead(CUT),
-                () -> world.cluster.readLog(host, dataDirectory, deadline));
+                () -> world.cluster.readWal(host, dataDirectory, deadline));
     }
 
     @Override
-    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
         return read(
                 "readLogInUse",
                 host,
                 new WalResult.NotRead(CUT),
-                () -> world.cluster.readLogInUse(host, dataDirectory, deadline));
+                () -> world.cluster.readWalInUse(host, dataDirectory, deadline));
     }
 
     @Override
-    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+    public Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
         return read(
-                "hasLogged", host, Shared.UNKNOWN, () -> world.cluster.hasLogged(host, dataDirectory, entry, deadline));
+                "hasLogged",
+                host,
+                Shared.UNKNOWN,
+                () -> world.cluster.hasWalEntry(host, dataDirectory, entry, deadline));
     }
 
     @Override
-    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+    public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         return read(
-                "readSetAside", host, Optional.empty(), () -> world.cluster.readSetAside(host, directory, deadline));
+                "readSetAside",
+                host,
+                Optional.empty(),
+                () -> world.cluster.readSetAsideDatabase(host, directory, deadline));
     }
 
     /// The action may be done and the look after it lost.
     @Override
-    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
-        var outcome = act(action, deadline);
+    public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        var outcome = execute(action, deadline);
         return new ActionResult(
                 outcome,
                 outcome instanceof CallOutcome.Done

@@ -195,14 +195,14 @@ final class GroundTruth {
                                 deadline))
                         .map(this::withLog)
                         .toList(),
-                world.cluster.snapshots());
+                world.cluster.listSnapshots());
     }
 
     /// A step that compares logs is judged by the logs.
     private HostView withLog(HostView host) {
         return host.seen()
                 .flatMap(facts -> facts.data()
-                        .map(data -> world.cluster.readLog(host.address(), data.path(), Duration.ofSeconds(5))
+                        .map(data -> world.cluster.readWal(host.address(), data.path(), Duration.ofSeconds(5))
                                         instanceof WalResult.Read(var end, var database)
                                 ? facts.with(data.with(Optional.of(end), database))
                                 : facts))

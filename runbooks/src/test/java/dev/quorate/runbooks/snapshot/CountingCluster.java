@@ -93,7 +93,7 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
     }
 
     @Override
-    public DataHash hash(Url endpoint, long at, Duration deadline) {
+    public DataHash readHash(Url endpoint, long at, Duration deadline) {
         hashed.add(endpoint);
         return new DataHash.Hashed(at, 0, odd.contains(endpoint) ? 13 : 7);
     }
@@ -128,7 +128,7 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
         var truth = truth(snapshot.fileName());
         restoreTests.add(truth.name());
         duringTest.throwIfCanceled();
-        return new Served(
+        return new Restored(
                 new Version(3, 6, 7),
                 truth.revision(),
                 OptionalLong.of(truth.keys()),

@@ -117,7 +117,7 @@ final class KeeperFaultsTest {
         assertThat(bot.room).hasSize(2).last().asString().contains("delete /snapshots/.unfinished-tests");
 
         cluster.duringTest = Cancellation.NEVER;
-        cluster.folder.writeMemo(SnapshotFolder.Memo.UNFINISHED_TESTS, Set.of());
+        cluster.folder.writeStateFile(SnapshotFolder.StateFile.UNFINISHED_TESTS, Set.of());
         bot.periods(1);
         assertThat(bot.room.getLast()).contains("work again");
     }

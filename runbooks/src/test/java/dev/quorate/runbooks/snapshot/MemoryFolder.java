@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class MemoryFolder implements SnapshotFolder {
     final Map<String, Snapshot> files = new ConcurrentHashMap<>();
     volatile boolean isFull;
-    private final Map<Memo, Set<String>> memos = new ConcurrentHashMap<>();
+    private final Map<StateFile, Set<String>> memos = new ConcurrentHashMap<>();
 
     @Override
     public Path path() {
@@ -92,12 +92,12 @@ final class MemoryFolder implements SnapshotFolder {
     }
 
     @Override
-    public Set<String> readMemo(Memo memo) {
-        return memos.getOrDefault(memo, Set.of());
+    public Set<String> readStateFile(StateFile stateFile) {
+        return memos.getOrDefault(stateFile, Set.of());
     }
 
     @Override
-    public void writeMemo(Memo memo, Set<String> lines) {
-        memos.put(memo, Set.copyOf(lines));
+    public void writeStateFile(StateFile stateFile, Set<String> lines) {
+        memos.put(stateFile, Set.copyOf(lines));
     }
 }

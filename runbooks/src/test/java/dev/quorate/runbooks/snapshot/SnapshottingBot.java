@@ -159,7 +159,7 @@ final class SnapshottingBot {
     }
 
     static String restoredBy(Plan plan) {
-        return plan.actionsOfType(Action.SendSnapshot.class)
+        return plan.actions(Action.SendSnapshot.class)
                 .findFirst()
                 .orElseThrow()
                 .fileName()

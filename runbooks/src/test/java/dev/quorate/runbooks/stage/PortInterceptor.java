@@ -183,18 +183,18 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
         beforeAct(action.getClass().getSimpleName());
         if (action instanceof Action.Start start) {
             database.ifPresent(large -> large.startsOn(start.host()));
         }
-        return cluster.act(action, deadline);
+        return cluster.execute(action, deadline);
     }
 
     /// Leaves the look to the bot, because tests find their moment by counting its looks.
     @Override
-    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return ActionResult.withoutView(act(action, deadline));
+    public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return ActionResult.withoutView(execute(action, deadline));
     }
 
     /// From now on the members show their metrics, and what their databases hold.
@@ -228,22 +228,22 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
-        var read = cluster.readLog(host, dataDirectory, deadline);
+    public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
+        var read = cluster.readWal(host, dataDirectory, deadline);
         return read instanceof WalResult.Read(var end, var database)
                 ? new WalResult.Read(end, database.map(stored -> stored.reproducible(logsAreWhole)))
                 : read;
     }
 
     @Override
-    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
+    public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
         meddle(beforeReading);
-        return cluster.readLogInUse(host, dataDirectory, deadline);
+        return cluster.readWalInUse(host, dataDirectory, deadline);
     }
 
     @Override
-    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
-        return cluster.readSetAside(host, directory, deadline)
+    public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
+        return cluster.readSetAsideDatabase(host, directory, deadline)
                 .map(found -> directory.endsWith(KeptCopies.LONE) ? setAside.orElse(found) : found);
     }
 
@@ -271,7 +271,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public List<Snapshot> snapshots() {
-        return cluster.snapshots().stream().map(one -> one.with(snapshotLogin)).toList();
+    public List<Snapshot> listSnapshots() {
+        return cluster.listSnapshots().stream()
+                .map(one -> one.with(snapshotLogin))
+                .toList();
     }
 }

@@ -129,8 +129,8 @@ class QuotaOverrideTest {
         var plan = replacing(withLongLog(new SceneFactory(flavor, "http", version)))
                 .plan();
         assertThat(Stream.concat(
-                        plan.actionsOfType(Action.WriteDropIn.class).map(Action.WriteDropIn::content),
-                        plan.actionsOfType(Action.WriteSettings.class).map(Action.WriteSettings::content)))
+                        plan.actions(Action.WriteDropIn.class).map(Action.WriteDropIn::content),
+                        plan.actions(Action.WriteSettings.class).map(Action.WriteSettings::content)))
                 .anyMatch(text -> text.contains(line));
         assertThat(plan.remarks()).anyMatch(remark -> remark.contains("So it joins without a quota."));
     }
@@ -140,7 +140,7 @@ class QuotaOverrideTest {
         var scene = SceneFactory.OLD
                 .dead(3, 2)
                 .host(2, host -> host.arguments = List.of("/usr/bin/etcd", "--quota-backend-bytes", "8000000"));
-        assertThat(replacing(scene).plan().actionsOfType(Action.WriteDropIn.class))
+        assertThat(replacing(scene).plan().actions(Action.WriteDropIn.class))
                 .first()
                 .extracting(Action.WriteDropIn::content)
                 .asString()
@@ -149,11 +149,11 @@ class QuotaOverrideTest {
 
     @Test
     void a_short_log_or_one_that_begins_at_a_snapshot_costs_no_restart() {
-        assertThat(replacing(SceneFactory.OLD.dead(3, 2)).plan().actionsOfType(Action.Start.class))
+        assertThat(replacing(SceneFactory.OLD.dead(3, 2)).plan().actions(Action.Start.class))
                 .hasSize(1);
         assertThat(replacing(afterWrites(withLongLog(SceneFactory.OLD), 200_000))
                         .plan()
-                        .actionsOfType(Action.Start.class))
+                        .actions(Action.Start.class))
                 .hasSize(1);
     }
 

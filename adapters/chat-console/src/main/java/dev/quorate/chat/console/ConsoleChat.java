@@ -97,7 +97,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     }
 
     @Override
-    public void tell(Place place, Notice notice) {
+    public void showNotice(Place place, Notice notice) {
         show(place, notice, clock.now());
     }
 
@@ -122,7 +122,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     }
 
     /// Opens the socket and accepts clients. Their messages go to `handler`.
-    public void listen(MessageHandler handler) throws CannotListen {
+    public void listen(MessageHandler handler) throws ListenException {
         var opened = SocketFile.listen(settings.socket());
         listener = opened;
         Thread.ofVirtual().name("console-door").start(() -> acceptClient(opened, handler));

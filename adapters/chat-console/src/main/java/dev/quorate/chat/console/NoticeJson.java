@@ -99,7 +99,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
     }
 
     private ObjectNode voteJson(Notice.VoteCast vote) {
-        return ofRun("vote", vote.plan(), vote.run(), 0, vote.counted() ? "counted" : "not-counted", vote.text())
+        return runFields("vote", vote.plan(), vote.run(), 0, vote.counted() ? "counted" : "not-counted", vote.text())
                 .with("person", vote.person())
                 .with("counted", vote.counted())
                 .node();
@@ -107,7 +107,13 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
 
     private ObjectNode stepJson(Notice.StepChanged step) {
         var mark = step.mark();
-        return ofRun("step", step.plan(), step.run(), mark.step(), step.state().label(), step.text())
+        return runFields(
+                        "step",
+                        step.plan(),
+                        step.run(),
+                        mark.step(),
+                        step.state().label(),
+                        step.text())
                 .with("way", mark.way().name().toLowerCase(Locale.ROOT))
                 .node();
     }
@@ -115,7 +121,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
     private List<ObjectNode> journalJson(Notice.HostLines output) {
         var step = output.mark().step();
         return output.lines().stream()
-                .map(line -> ofRun("journal", output.plan(), output.run(), step, "", line)
+                .map(line -> runFields("journal", output.plan(), output.run(), step, "", line)
                         .with("host", output.host().value())
                         .with("unit", output.unit())
                         .node())
@@ -134,7 +140,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
                 .node();
     }
 
-    private JsonBuilder ofRun(String kind, String plan, RunId run, int step, String state, String text) {
+    private JsonBuilder runFields(String kind, String plan, RunId run, int step, String state, String text) {
         return commonFields(kind, plan, run.value(), step, state, text);
     }
 

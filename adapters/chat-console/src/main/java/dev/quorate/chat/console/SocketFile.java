@@ -34,9 +34,9 @@ final class SocketFile {
     private SocketFile() {}
 
     /// Listens at the path. Replaces a dead bot's socket, but never a live bot's or a file that is not a socket.
-    static ServerSocketChannel listen(Path socket) throws CannotListen {
+    static ServerSocketChannel listen(Path socket) throws ListenException {
         if (socket.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_PATH_BYTES) {
-            throw new CannotListen("The path " + socket + " is too long for a socket; " + LONGEST_PATH_BYTES
+            throw new ListenException("The path " + socket + " is too long for a socket; " + LONGEST_PATH_BYTES
                     + " bytes is the most, so choose a shorter one.");
         }
         try {
@@ -45,7 +45,7 @@ final class SocketFile {
             return bind(socket);
         } catch (IOException e) {
             var advice = "see that its directory exists and that I may write there.";
-            throw new CannotListen("I cannot open a socket at " + socket + "; " + advice, e);
+            throw new ListenException("I cannot open a socket at " + socket + "; " + advice, e);
         }
     }
 
@@ -58,15 +58,15 @@ final class SocketFile {
         }
     }
 
-    private static void removeStaleSocket(Path socket) throws IOException, CannotListen {
+    private static void removeStaleSocket(Path socket) throws IOException, ListenException {
         if (!Files.exists(socket, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
         if (!isSocket(socket)) {
-            throw new CannotListen(socket + " exists and is not a socket; move it away or name another path.");
+            throw new ListenException(socket + " exists and is not a socket; move it away or name another path.");
         }
         if (isListening(socket)) {
-            throw new CannotListen("Another bot listens at " + socket + "; stop it first, or name another path.");
+            throw new ListenException("Another bot listens at " + socket + "; stop it first, or name another path.");
         }
         Files.delete(socket);
     }

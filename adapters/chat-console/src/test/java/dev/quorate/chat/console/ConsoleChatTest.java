@@ -52,7 +52,7 @@ final class ConsoleChatTest {
     void a_private_link_reaches_the_asker_and_neither_the_room_nor_its_backlog() throws Exception {
         fixture.on("page", (chat, place) -> {
             var _ = chat.sendPrivateLink(place, "yours", new MessageLayout.Link("Open", "http://secret"));
-            chat.tell(place, new Notice.Answered("end"));
+            chat.showNotice(place, new Notice.Answered("end"));
         });
         try (var asker = fixture.rawClient().in("ops");
                 var other = fixture.rawClient().in("ops")) {

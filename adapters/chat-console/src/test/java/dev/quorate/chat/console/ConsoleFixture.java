@@ -24,11 +24,11 @@ public final class ConsoleFixture implements AutoCloseable, MessageHandler {
     private final Path socket;
     private final Map<String, BiConsumer<ConsoleChat, Place>> answers = new ConcurrentHashMap<>();
 
-    ConsoleFixture(Path socket, boolean allowAs, SocketPeer.Source peers) throws CannotListen {
+    ConsoleFixture(Path socket, boolean allowAs, SocketPeer.Source peers) throws ListenException {
         this(socket, allowAs, peers, Samples.AT);
     }
 
-    public ConsoleFixture(Path socket, boolean allowAs, SocketPeer.Source peers, Instant now) throws CannotListen {
+    public ConsoleFixture(Path socket, boolean allowAs, SocketPeer.Source peers, Instant now) throws ListenException {
         this.socket = socket;
         this.chat = new ConsoleChat(
                 new ConsoleChat.Settings(
@@ -44,7 +44,7 @@ public final class ConsoleFixture implements AutoCloseable, MessageHandler {
         chat.listen(this);
     }
 
-    public static ConsoleFixture at(Path socket) throws CannotListen {
+    public static ConsoleFixture at(Path socket) throws ListenException {
         return new ConsoleFixture(socket, false, SocketPeer::fromKernel);
     }
 
@@ -54,7 +54,7 @@ public final class ConsoleFixture implements AutoCloseable, MessageHandler {
     }
 
     public ConsoleFixture on(String said, Notice... notices) {
-        return on(said, (to, place) -> List.of(notices).forEach(notice -> to.tell(place, notice)));
+        return on(said, (to, place) -> List.of(notices).forEach(notice -> to.showNotice(place, notice)));
     }
 
     /// Answers first, so every message in `heard` has already been answered.
@@ -69,7 +69,7 @@ public final class ConsoleFixture implements AutoCloseable, MessageHandler {
     }
 
     public void tell(String room, Notice notice) {
-        chat.tell(new Place(room, "elsewhere"), notice);
+        chat.showNotice(new Place(room, "elsewhere"), notice);
     }
 
     public RawClient rawClient() throws Exception {

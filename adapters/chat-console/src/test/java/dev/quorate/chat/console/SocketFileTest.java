@@ -37,7 +37,7 @@ final class SocketFileTest {
         var socket = directory.resolve("chat.sock");
         try (var first = ConsoleFixture.at(socket)) {
             assertThatThrownBy(() -> ConsoleFixture.at(socket))
-                    .isInstanceOf(CannotListen.class)
+                    .isInstanceOf(ListenException.class)
                     .hasMessage("Another bot listens at " + socket + "; stop it first, or name another path.");
             try (var rawClient = first.rawClient().in("ops")) {
                 assertThat(rawClient).isNotNull();
@@ -61,7 +61,7 @@ final class SocketFileTest {
     @Test
     void a_path_that_no_socket_can_have_is_explained() {
         assertThatThrownBy(() -> SocketFile.listen(directory.resolve("x".repeat(120))))
-                .isInstanceOf(CannotListen.class)
+                .isInstanceOf(ListenException.class)
                 .hasMessageContaining("too long for a socket");
     }
 
@@ -69,7 +69,7 @@ final class SocketFileTest {
     void a_directory_that_cannot_be_made_is_explained() throws Exception {
         var file = Files.createFile(directory.resolve("file"));
         assertThatThrownBy(() -> SocketFile.listen(file.resolve("chat.sock")))
-                .isInstanceOf(CannotListen.class)
+                .isInstanceOf(ListenException.class)
                 .hasMessageContaining("see that its directory exists");
     }
 

@@ -17,6 +17,6 @@ public record DiscordSettings(
     }
 
     public DiscordSettings(String apiUrl, Optional<String> gatewayUrl, DiscordToken token, Set<String> guilds) {
-        this(apiUrl, gatewayUrl, token, guilds, Network.ofJava());
+        this(apiUrl, gatewayUrl, token, guilds, Network.withJavaDefaults());
     }
 }

@@ -23,7 +23,7 @@ public final class MattermostChat extends RemoteChat<MattermostMessage> {
         this.rest = rest;
         directory = new MattermostDirectory(rest);
         reconnector = new Reconnector("Mattermost", clock);
-        reconnector.report(new ConnectionState.Connecting("not connected yet"));
+        reconnector.setState(new ConnectionState.Connecting("not connected yet"));
     }
 
     @Override

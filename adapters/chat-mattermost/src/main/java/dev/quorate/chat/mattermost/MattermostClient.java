@@ -84,7 +84,7 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
 
     /// Reads page by page, because the parameter `since` stops at 1,000 posts and does not say which it left out.
     @Override
-    public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
+    public Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since) {
         return idOf(rest.get("users/me")).flatMap(me -> {
             var ours = new ArrayList<OwnMessage>();
             for (var page = 0; page < PAGES; page++) {
@@ -116,7 +116,7 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
     }
 
     @Override
-    public Result<Boolean> stillExist(String channel, Optional<String> thread, List<String> ids) {
+    public Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
         for (var id : ids) {
             var found = rest.get("posts/" + id);
             if (found instanceof Result.Refused<JsonNode> no && no.reach() == Result.Scope.MESSAGE) {

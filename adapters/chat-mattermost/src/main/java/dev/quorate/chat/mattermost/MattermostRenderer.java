@@ -1,8 +1,8 @@
 package dev.quorate.chat.mattermost;
 
 import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.delivery.chat.LayoutChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
-import dev.quorate.core.delivery.chat.SheetChatRenderer;
 import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardFooter;
 import dev.quorate.core.layout.CardView;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Renders notices as Mattermost Markdown. A card lists the commands to type, because Mattermost does not sign clicks.
-final class MattermostRenderer extends SheetChatRenderer<MattermostMessage> {
+final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
     /// A post holds 16,383 characters. The rest is for 30 mentions.
     private static final int LONGEST = 14_000;
     /// Reserved for the title, the commands to type and the small print.
@@ -78,7 +78,7 @@ final class MattermostRenderer extends SheetChatRenderer<MattermostMessage> {
     }
 
     @Override
-    protected RenderedNotice<MattermostMessage> renderSheet(
+    protected RenderedNotice<MattermostMessage> renderLayout(
             Function<MessageSizeLimits, MessageLayout> within, boolean silent) {
         var roomy = render(within.apply(new MessageSizeLimits(10_000, 2_800, 2_600)));
         // Markup makes a text up to five times as long, and a sheet has up to four lines.

@@ -2,7 +2,7 @@ package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.channel.MessageIndex;
-import dev.quorate.core.delivery.chat.TypedText;
+import dev.quorate.core.delivery.chat.ChatInputNormalizer;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
@@ -27,7 +27,7 @@ record PostHandler(MessageHandler handler, MessageIndex index) {
         var root = post.path("root_id").asText();
         var mention = Pattern.compile(
                         "(?i)(?<!\\S)@" + Pattern.quote(self.path("username").asText()) + "(?![\\w.-])")
-                .matcher(TypedText.normalize(post.path("message").asText()));
+                .matcher(ChatInputNormalizer.normalize(post.path("message").asText()));
         var addressing = data.path("channel_type").asText().equals("D")
                 ? IncomingMessage.Addressing.PRIVATE
                 : mention.find() ? IncomingMessage.Addressing.ADDRESSED : IncomingMessage.Addressing.OVERHEARD;
@@ -38,7 +38,7 @@ record PostHandler(MessageHandler handler, MessageIndex index) {
             handler.handle(new IncomingMessage(
                     new People.Account(MattermostDialect.CHAT, user),
                     MattermostDialect.toPlace(channel, user, id, root),
-                    TypedText.unquote(mention.replaceFirst("").strip()),
+                    ChatInputNormalizer.unquote(mention.replaceFirst("").strip()),
                     addressing,
                     Optional.of("msg/" + id)));
         }

@@ -47,7 +47,7 @@ final class WebSocketLoop implements Reconnector.Loop {
             reconnector.backOff(failures++);
             var why = listen(reconnector.retryUntilAllowed(() -> rest.get("users/me")));
             LOG.warn("Mattermost's WebSocket {}; connecting again", why);
-            reconnector.report(new ConnectionState.Connecting("its WebSocket " + why));
+            reconnector.setState(new ConnectionState.Connecting("its WebSocket " + why));
         }
     }
 
@@ -64,7 +64,7 @@ final class WebSocketLoop implements Reconnector.Loop {
             return "does not open (" + e.getCause() + ")";
         }
         try {
-            reconnector.report(new ConnectionState.Ready("connected"));
+            reconnector.setState(new ConnectionState.Ready("connected"));
             while (true) {
                 var frame = frames.whole.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
                 if (frame == null) {

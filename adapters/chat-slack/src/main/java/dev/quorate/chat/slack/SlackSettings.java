@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 /// - `apiUrl`: the base of the Web API with its slash, `https://slack.com/api/`
 public record SlackSettings(String apiUrl, SlackToken botToken, Mode mode, Network network) {
     public SlackSettings(String apiUrl, SlackToken botToken, Mode mode) {
-        this(apiUrl, botToken, mode, Network.ofJava());
+        this(apiUrl, botToken, mode, Network.withJavaDefaults());
     }
 
     public sealed interface Mode {

@@ -88,7 +88,7 @@ public record CallFailure(Status.Code code, String text, List<Throwable> causes)
     /// does not count.
     public boolean isNeverSent() {
         return findCause(ConnectException.class).isPresent()
-                || findCause(SshTunnelPort.Closed.class).isPresent()
+                || findCause(SshTunnelPort.TunnelClosed.class).isPresent()
                 || findCause(NoRouteToHostException.class).isPresent()
                 || findCause(UnknownHostException.class).isPresent()
                 || findCause(SSLHandshakeException.class).isPresent();

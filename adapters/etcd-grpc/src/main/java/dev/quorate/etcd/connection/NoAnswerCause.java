@@ -59,7 +59,7 @@ public record NoAnswerCause(Silence kind, String clause) {
     }
 
     private static Optional<NoAnswerCause> findClosedTunnel(CallFailure failure) {
-        return failure.findCause(SshTunnelPort.Closed.class)
+        return failure.findCause(SshTunnelPort.TunnelClosed.class)
                 .map(closed -> new NoAnswerCause(Silence.TUNNEL, closed.clause()));
     }
 

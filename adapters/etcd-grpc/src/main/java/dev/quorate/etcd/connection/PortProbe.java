@@ -50,7 +50,7 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
             return exchange.run(socket);
         } catch (UnknownHostException _) {
             return new Contact.Unresolved(url.host());
-        } catch (SshTunnelPort.Closed _) {
+        } catch (SshTunnelPort.TunnelClosed _) {
             return new Contact.Untried();
         } catch (ConnectException _) {
             return new Contact.Refused();

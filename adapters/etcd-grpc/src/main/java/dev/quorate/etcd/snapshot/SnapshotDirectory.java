@@ -208,19 +208,20 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     @Override
-    public Set<String> readMemo(Memo memo) {
+    public Set<String> readStateFile(StateFile stateFile) {
         try {
-            return Set.copyOf(Files.readAllLines(directory.resolve(memo.fileName())));
+            return Set.copyOf(Files.readAllLines(directory.resolve(stateFile.fileName())));
         } catch (IOException _) {
             return Set.of();
         }
     }
 
     @Override
-    public void writeMemo(Memo memo, Set<String> lines) throws IOException {
+    public void writeStateFile(StateFile stateFile, Set<String> lines) throws IOException {
         create();
         SnapshotMetadataFile.replaceAtomically(
-                directory.resolve(memo.fileName()), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+                directory.resolve(stateFile.fileName()),
+                String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 
     /// Why a write failed, as far as one can tell afterwards.

@@ -98,7 +98,7 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
             var pem = report.sectionOrEmpty("certificate-file", path).text("certificates");
             var inFile = Pattern.compile("(?=-----BEGIN )")
                     .splitAsStream(pem)
-                    .flatMap(one -> SymptomsParser.certificate(path, one).stream());
+                    .flatMap(one -> SymptomsParser.parseCertificate(path, one).stream());
             var counting = role == Role.CLIENT_CA || role == Role.PEER_CA
                     ? inFile.max(Comparator.comparing(Symptoms.Certificate::until))
                     : inFile.findFirst();

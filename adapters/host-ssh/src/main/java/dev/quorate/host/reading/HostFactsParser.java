@@ -131,7 +131,7 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
                 .flatMap(unit -> ContainerRun.of(unit.expanded(unit.arguments())))
                 .filter(run -> run.engine().equals("podman") && run.detaches())
                 .flatMap(run -> run.values("--name").findFirst())
-                .filter(ScriptArguments::isSuffix);
+                .filter(ScriptArguments::isNameSuffix);
     }
 
     /// The image's own tool fits its etcd, so it comes first. Many images of 3.5 have no etcdutl.

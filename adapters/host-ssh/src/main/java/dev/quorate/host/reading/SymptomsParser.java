@@ -46,11 +46,11 @@ record SymptomsParser(ScriptOutput report, ScriptOutput directory) {
         return report.values("certificate-file").stream()
                 .reduce((_, later) -> later)
                 .filter(ScriptArguments::isPath)
-                .flatMap(path -> certificate(
+                .flatMap(path -> parseCertificate(
                         path, report.sectionOrEmpty("certificate-file", path).text("certificate")));
     }
 
-    static Optional<Symptoms.Certificate> certificate(String path, String pem) {
+    static Optional<Symptoms.Certificate> parseCertificate(String path, String pem) {
         return CertificateChain.parse(pem).map(chain -> {
             var names = new TreeSet<>(chain.names());
             names.removeIf(NAME.asMatchPredicate().negate());

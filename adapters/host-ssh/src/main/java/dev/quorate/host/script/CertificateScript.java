@@ -21,7 +21,7 @@ public final class CertificateScript {
             case Action.DiscardCertificates _, Action.InstallCertificates _, Action.RestoreCertificates _ -> true;
         };
         var hasPaths = !action.files().isEmpty() && action.files().stream().allMatch(ScriptArguments::isPath);
-        return fits && hasPaths && ScriptArguments.isSuffix(action.suffix())
+        return fits && hasPaths && ScriptArguments.isNameSuffix(action.suffix())
                 ? Optional.empty()
                 : Optional.of("The path of a certificate has characters that I do not allow");
     }

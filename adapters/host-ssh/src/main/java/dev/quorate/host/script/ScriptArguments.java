@@ -64,7 +64,7 @@ public final class ScriptArguments {
                 && words.stream().noneMatch(word -> word.matches("(?s)-+version.*|--|.*\\p{Cntrl}.*"));
     }
 
-    public static boolean isSuffix(String text) {
+    public static boolean isNameSuffix(String text) {
         return !text.isEmpty() && text.length() <= 100 && isLetterOrDigit(text.charAt(0)) && consistsOf(text, "._-");
     }
 
@@ -97,7 +97,7 @@ public final class ScriptArguments {
                 && !rival.name().startsWith(".")
                 && rival.canBeMoved()
                 && aside.startsWith(start)
-                && isSuffix(aside.substring(start.length()));
+                && isNameSuffix(aside.substring(start.length()));
     }
 
     public static boolean isUser(String text) {
@@ -105,13 +105,13 @@ public final class ScriptArguments {
     }
 
     /// Accepts a name, a member list or a token in etcd's syntax.
-    public static boolean isPlain(String text) {
+    public static boolean isEtcdValue(String text) {
         return !text.isEmpty() && text.charAt(0) != '-' && consistsOf(text, "._-=:/,[]");
     }
 
     /// Accepts a snapshot name in a data directory, unless etcd or one of our plans uses that name for data.
     public static boolean isSnapshotName(String text) {
-        return isSuffix(text)
+        return isNameSuffix(text)
                 && Stream.of("member", "proxy").noneMatch(name -> text.equals(name) || text.startsWith(name + "."));
     }
 
@@ -129,7 +129,7 @@ public final class ScriptArguments {
                 && Arrays.stream(text.split(" ", -1)).allMatch(ScriptArguments::isPath);
     }
 
-    public static boolean isStamp(String text) {
+    public static boolean isFileStamp(String text) {
         return text.length() <= 200 && consistsOf(text, ".-");
     }
 

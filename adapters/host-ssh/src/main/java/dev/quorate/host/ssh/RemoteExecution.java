@@ -143,7 +143,7 @@ final class RemoteExecution {
         }
     }
 
-    boolean uses(SSHClient client) {
+    boolean usesClient(SSHClient client) {
         return client.equals(connection);
     }
 

@@ -15,7 +15,7 @@ final class SshBanner {
 
     private final StringBuilder said = new StringBuilder();
 
-    boolean isRejecting() {
+    boolean reportsPenalty() {
         return said.indexOf(NOT_NOW) == 0;
     }
 

@@ -187,7 +187,7 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
 
     private void dropRetired() {
         retired.stream()
-                .filter(old -> running.stream().noneMatch(execution -> execution.uses(old)))
+                .filter(old -> running.stream().noneMatch(execution -> execution.usesClient(old)))
                 .forEach(this::drop);
     }
 

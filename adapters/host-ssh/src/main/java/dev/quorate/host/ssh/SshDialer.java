@@ -177,7 +177,7 @@ final class SshDialer {
             return Optional.of(pinned.rejection()
                     .map(no -> backoff.recordRefusal(
                             login, failure(Obstacle.HOST_KEY, no.why(), no.instead()), NO_LOGIN_PENALTY))
-                    .orElseGet(() -> banner.isRejecting()
+                    .orElseGet(() -> banner.reportsPenalty()
                             ? backoff.recordRefusal(login, penaltyFailure(), MIN_BLOCK_TIME)
                             : explainFailure(e, login.port())));
         }

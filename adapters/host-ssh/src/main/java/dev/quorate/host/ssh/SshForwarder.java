@@ -78,7 +78,7 @@ final class SshForwarder implements IdleConnections.Connection {
     }
 
     private ForwardedSocket openOnce(Address host, int port, Deadline deadline) throws IOException {
-        var client = switch (awaitResult(currentDial(), deadline).orElseThrow(SocketTimeoutException::new)) {
+        var client = switch (awaitResult(joinOrStartDial(), deadline).orElseThrow(SocketTimeoutException::new)) {
             case SshDialer.Connected(var open) -> open;
             case SshDialer.Failed(var why) -> throw new ForwardingException(attributeFailure(why));
         };
@@ -134,7 +134,7 @@ final class SshForwarder implements IdleConnections.Connection {
             if (lastFailure.isPresent()) {
                 return false;
             }
-            current = currentDial();
+            current = joinOrStartDial();
         }
         return awaitResult(current, Deadline.after(LOGIN))
                 .filter(SshDialer.Connected.class::isInstance)
@@ -196,7 +196,7 @@ final class SshForwarder implements IdleConnections.Connection {
     }
 
     /// Returns the live connection, joins the login that is under way, or begins one.
-    private synchronized CompletableFuture<SshDialer.Result> currentDial() {
+    private synchronized CompletableFuture<SshDialer.Result> joinOrStartDial() {
         if (closed) {
             return CompletableFuture.completedFuture(SshDialer.shutdownFailure());
         }

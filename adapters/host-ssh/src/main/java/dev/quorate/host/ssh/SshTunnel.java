@@ -73,7 +73,7 @@ public final class SshTunnel implements SshTunnelPort {
             }
             throw failure.equals(SshDialer.NO_ROUTE)
                     ? new NoRouteToHostException()
-                    : new SshTunnelPort.Closed(failure.why());
+                    : new SshTunnelPort.TunnelClosed(failure.why());
         }
     }
 

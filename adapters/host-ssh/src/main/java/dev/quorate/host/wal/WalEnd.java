@@ -44,7 +44,10 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
     /// `log` is the content of `files`, concatenated in order.
     /// `tail` receives the position where the last file ends, and `each` every whole record.
     static Result read(
-            InputStream log, List<WalFile> files, Consumer<WalTail> tail, Consumer<WalRecordReader.Intact> each)
+            InputStream log,
+            List<WalFile> files,
+            Consumer<WalCommitBuilder> tail,
+            Consumer<WalRecordReader.Intact> each)
             throws IOException {
         var end = NOTHING;
         var checksum = 0;
@@ -59,7 +62,8 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
                 case Scanned(var reached, var torn) -> {
                     records.skipRest();
                     if (last) {
-                        tail.accept(new WalTail(file, records.endPosition(), reached, removal.entriesToRewrite()));
+                        tail.accept(
+                                new WalCommitBuilder(file, records.endPosition(), reached, removal.entriesToRewrite()));
                         return reached.toResult(files.getFirst(), torn);
                     }
                     end = reached;

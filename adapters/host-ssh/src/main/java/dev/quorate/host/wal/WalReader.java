@@ -37,28 +37,28 @@ public record WalReader(
     private static final int SINCE_SNAPSHOT = 0;
 
     /// Whether a process may be writing the log.
-    public enum WalUse {
+    public enum WriterState {
         STOPPED,
         ANY
     }
 
-    private sealed interface Attempt {}
+    private sealed interface ReadAttempt {}
 
-    private record Finished(WalResult answer, Optional<WalTail> tail) implements Attempt {
+    private record Finished(WalResult answer, Optional<WalCommitBuilder> tail) implements ReadAttempt {
         Finished(WalResult answer) {
             this(answer, Optional.empty());
         }
     }
 
-    private record NoEntry() implements Attempt {}
+    private record NoEntry() implements ReadAttempt {}
 
-    public WalResult read(WalUse use, Address host) {
+    public WalResult read(WriterState use, Address host) {
         return readUntilEntry(use, host).answer();
     }
 
     /// Returns empty if the log is in use, damaged or unreachable.
-    public Optional<WalTail> readTail(Address host) {
-        return readUntilEntry(WalUse.STOPPED, host).tail();
+    public Optional<WalCommitBuilder> readTail(Address host) {
+        return readUntilEntry(WriterState.STOPPED, host).tail();
     }
 
     /// Searches for another member's entry in this log.
@@ -94,7 +94,7 @@ public record WalReader(
                 : Optional.empty();
     }
 
-    private Finished readUntilEntry(WalUse use, Address host) {
+    private Finished readUntilEntry(WriterState use, Address host) {
         if (!ScriptArguments.isPath(directory)) {
             return notRead("The data directory is not one that we may name; nothing was sent to " + host + ".");
         }
@@ -107,7 +107,7 @@ public record WalReader(
                 + " has no entry in its last two files. Look for files that were moved away.");
     }
 
-    private Attempt readLastFiles(int count, WalUse use, Address host) {
+    private ReadAttempt readLastFiles(int count, WriterState use, Address host) {
         var stream = new WalStreamReader();
         return switch (runScript(stream, Integer.toString(count), use.name().toLowerCase(Locale.ROOT))) {
             case ScriptOutcome.NotSent(_, var why, var instead) ->
@@ -131,7 +131,7 @@ public record WalReader(
         return connection.run(command.withWalDirectory(walDirectory), stream, deadline);
     }
 
-    private Attempt interpretExit(WalStreamReader stream, ScriptOutcome.Exited exited, Address host) {
+    private ReadAttempt interpretExit(WalStreamReader stream, ScriptOutcome.Exited exited, Address host) {
         if (!stream.hasStarted()) {
             return notRead(host + ": sudo without a password does not work for " + connection.user()
                     + redaction.quoteInParens(exited.err()) + ". Allow it in /etc/sudoers.d.");
@@ -148,7 +148,7 @@ public record WalReader(
         };
     }
 
-    private Attempt toAttempt(WalEnd.Result result, WalStreamReader stream, Address host) {
+    private ReadAttempt toAttempt(WalEnd.Result result, WalStreamReader stream, Address host) {
         var database = stream.database();
         return switch (result) {
             case WalEnd.Found(var end) -> new Finished(new Read(end, database), stream.tail());

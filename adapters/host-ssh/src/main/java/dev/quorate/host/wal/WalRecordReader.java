@@ -98,7 +98,7 @@ final class WalRecordReader {
             return truncatedResult();
         }
         var start = offset;
-        var first = readChunk(start + length + padding);
+        var first = readPiece(start + length + padding);
         var record = ProtobufFields.ofTruncated(ByteBuffer.wrap(first, 0, (int) Math.min(length, first.length)));
         var sum = ResumableCrc32c.update(checksum, record.bytes(3));
         var torn = hasEmptySector(first, start);
@@ -111,7 +111,7 @@ final class WalRecordReader {
         // The data is the last field, so all that follows the first piece belongs to it.
         while (offset < start + length + padding) {
             var from = offset;
-            var piece = readChunk(start + length + padding);
+            var piece = readPiece(start + length + padding);
             var used = Math.clamp(start + length - from, 0, piece.length);
             sum = ResumableCrc32c.update(sum, ByteBuffer.wrap(piece, 0, used));
             torn |= hasEmptySector(piece, from);
@@ -132,7 +132,7 @@ final class WalRecordReader {
     }
 
     /// A piece ends with its record or with a sector.
-    private byte[] readChunk(long endOfRecord) throws IOException {
+    private byte[] readPiece(long endOfRecord) throws IOException {
         return readFully((int) Math.min(endOfRecord - offset, PIECE - offset % SECTOR));
     }
 

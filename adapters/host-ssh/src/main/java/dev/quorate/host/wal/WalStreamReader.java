@@ -31,11 +31,11 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     private Optional<WalEnd.Result> reading = Optional.empty();
     private Optional<DatabaseEnd> database = Optional.empty();
 
-    private Optional<WalTail> tail = Optional.empty();
+    private Optional<WalCommitBuilder> tail = Optional.empty();
 
     private final CommittedEntryFinder entries;
     private final V2RequestFinder v2 = new V2RequestFinder();
-    private final WalContinuityCheck unbroken = new WalContinuityCheck();
+    private final WalGapFinder unbroken = new WalGapFinder();
     private final WalMemberCollector members = new WalMemberCollector();
     private long zeros;
 
@@ -55,7 +55,7 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     }
 
     /// Returns the tail only if the end of the log was found.
-    Optional<WalTail> tail() {
+    Optional<WalCommitBuilder> tail() {
         var isLearner = database()
                 .filter(stored -> stored.learners().contains(members.ownId()))
                 .isPresent();

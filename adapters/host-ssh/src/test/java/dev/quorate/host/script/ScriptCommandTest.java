@@ -104,9 +104,9 @@ final class ScriptCommandTest {
         assertThat(ScriptArguments.isPath("/var/lib/etcd2/")).isFalse();
         assertThat(ScriptArguments.isPath("/var/lib/a b")).isFalse();
         assertThat(ScriptArguments.isPath("var/lib")).isFalse();
-        assertThat(ScriptArguments.isSuffix("quorate-7f3a")).isTrue();
-        assertThat(ScriptArguments.isSuffix("../x")).isFalse();
-        assertThat(ScriptArguments.isSuffix("-x")).isFalse();
+        assertThat(ScriptArguments.isNameSuffix("quorate-7f3a")).isTrue();
+        assertThat(ScriptArguments.isNameSuffix("../x")).isFalse();
+        assertThat(ScriptArguments.isNameSuffix("-x")).isFalse();
     }
 
     @Test
@@ -151,12 +151,12 @@ final class ScriptCommandTest {
         assertThat(ScriptArguments.isUser("")).isFalse();
         assertThat(ScriptArguments.isUser("-R")).isFalse();
         assertThat(ScriptArguments.isUser("etcd:root")).isFalse();
-        assertThat(ScriptArguments.isPlain("a=http://[fd00::1]:2380,b=https://b:2380"))
+        assertThat(ScriptArguments.isEtcdValue("a=http://[fd00::1]:2380,b=https://b:2380"))
                 .isTrue();
-        assertThat(ScriptArguments.isPlain("--data-dir=/etc")).isFalse();
-        assertThat(ScriptArguments.isPlain("a b")).isFalse();
-        assertThat(ScriptArguments.isPlain("$(reboot)")).isFalse();
-        assertThat(ScriptArguments.isPlain("")).isFalse();
+        assertThat(ScriptArguments.isEtcdValue("--data-dir=/etc")).isFalse();
+        assertThat(ScriptArguments.isEtcdValue("a b")).isFalse();
+        assertThat(ScriptArguments.isEtcdValue("$(reboot)")).isFalse();
+        assertThat(ScriptArguments.isEtcdValue("")).isFalse();
     }
 
     @Test

@@ -287,7 +287,7 @@ final class SnapshotSendingTest {
     }
 
     private CallOutcome send(String sha256, Duration deadline) {
-        return hosts.act(
+        return hosts.execute(
                 new Action.SendSnapshot(
                         ScriptedHost.ADDRESS, snapshot.toString(), sha256, data.toString(), "restore.db"),
                 deadline);

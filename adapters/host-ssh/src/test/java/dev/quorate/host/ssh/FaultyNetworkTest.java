@@ -191,7 +191,7 @@ final class FaultyNetworkTest {
     }
 
     private CallOutcome act(Duration deadline) {
-        return hosts.act(new Action.Fence(ScriptedHost.ADDRESS, UNIT), deadline);
+        return hosts.execute(new Action.Fence(ScriptedHost.ADDRESS, UNIT), deadline);
     }
 
     private static String entry(String cursor, String message) {

@@ -51,7 +51,7 @@ public final class RealLogTest {
             Optional<WalEnd.Result> reading,
             Optional<DatabaseEnd> database,
             String err,
-            Optional<WalTail> tail) {}
+            Optional<WalCommitBuilder> tail) {}
 
     @BeforeEach
     void a_place_for_data() throws IOException {
@@ -324,11 +324,11 @@ public final class RealLogTest {
         }
     }
 
-    private WalTail tail() throws Exception {
+    private WalCommitBuilder tail() throws Exception {
         return read(1).tail().orElseThrow();
     }
 
-    private ScriptResult commit(WalTail tail) throws Exception {
+    private ScriptResult commit(WalCommitBuilder tail) throws Exception {
         return ScriptResult.of(tail.buildCommitCommand(data.toString()), Await.DEADLINE);
     }
 

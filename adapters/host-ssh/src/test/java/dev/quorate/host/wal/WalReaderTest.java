@@ -184,7 +184,7 @@ final class WalReaderTest {
         host.behave(shell -> shell.say("begun\nfile 0000000000000000-0000000000000000.wal 64000000\n\n\u001f"));
 
         host.connect(hosts);
-        assertThat(hosts.readLog(ScriptedHost.ADDRESS, DATA, SHORT))
+        assertThat(hosts.readWal(ScriptedHost.ADDRESS, DATA, SHORT))
                 .isInstanceOfSatisfying(
                         NotRead.class, no -> assertThat(no.why()).contains("no answer came in time"));
 
@@ -212,7 +212,7 @@ final class WalReaderTest {
 
     @Test
     void a_directory_that_no_command_may_name_is_not_sent() {
-        assertThat(hosts.readLog(ScriptedHost.ADDRESS, "/var/lib/$(reboot)", Await.DEADLINE))
+        assertThat(hosts.readWal(ScriptedHost.ADDRESS, "/var/lib/$(reboot)", Await.DEADLINE))
                 .isInstanceOf(NotRead.class);
         assertThat(host.lines()).isEmpty();
     }
@@ -240,7 +240,7 @@ final class WalReaderTest {
     }
 
     private WalResult read() {
-        return hosts.readLog(ScriptedHost.ADDRESS, DATA, Await.DEADLINE);
+        return hosts.readWal(ScriptedHost.ADDRESS, DATA, Await.DEADLINE);
     }
 
     private String why() {

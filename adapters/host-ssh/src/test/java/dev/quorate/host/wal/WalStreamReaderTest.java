@@ -66,7 +66,7 @@ final class WalStreamReaderTest {
     private static boolean areUnbroken(long... indexes) throws IOException {
         var log = new WalWriter();
         Arrays.stream(indexes).forEach(index -> log.entry(2, index, 10));
-        var entries = new WalContinuityCheck();
+        var entries = new WalGapFinder();
         WalEnd.read(
                 new ByteArrayInputStream(log.bytes()), List.of(new WalFile(0, log.size())), _ -> {}, entries::accept);
         return entries.isCompleteUpTo(3);

@@ -60,14 +60,14 @@ final class ClusterMetrics {
         addQuorumMetrics();
         addFindingMetrics();
         addSnapshotMetrics();
-        observedGauge(
+        addObservedGauge(
                 "quorate_cluster_database_size_bytes",
                 "The largest database file among the members.",
                 (seen, to) -> seen.answered().stream()
                         .mapToDouble(view -> (double) view.status().dbBytes())
                         .max()
                         .ifPresent(to::add));
-        observedGauge(
+        addObservedGauge(
                 "quorate_cluster_database_quota_bytes",
                 "The smallest quota among the members.",
                 (seen, to) -> seen.exam().endpoints().values().stream()
@@ -75,7 +75,7 @@ final class ClusterMetrics {
                         .mapToDouble(Long::doubleValue)
                         .min()
                         .ifPresent(to::add));
-        observedGauge(
+        addObservedGauge(
                 "quorate_certificate_expiry_timestamp_seconds",
                 "When the first certificate of this kind ends.",
                 (seen, to) -> certificates
@@ -85,32 +85,32 @@ final class ClusterMetrics {
     }
 
     private void addStateMetrics() {
-        clusterGauge(
+        addClusterGauge(
                 "quorate_cluster_state", "1 for the state that the cluster is in, 0 for the others.", (cluster, to) -> {
                     for (var state : ClusterStatus.State.values()) {
                         to.addFlag(state == cluster.state(), "state", state.word());
                     }
                 });
-        clusterGauge(
+        addClusterGauge(
                 "quorate_cluster_quiet",
                 "Whether somebody has said `quiet` for the cluster.",
                 (cluster, to) -> to.addFlag(cluster.view().quietUntil().isPresent()));
-        observedGauge(
+        addObservedGauge(
                 "quorate_cluster_last_look_timestamp_seconds",
                 "When the last observation of the cluster began.",
                 (seen, to) -> to.addTime(seen.at()));
     }
 
     private void addQuorumMetrics() {
-        clusterGauge(
+        addClusterGauge(
                 "quorate_cluster_voters",
                 "Voting members. Absent without a quorum.",
                 (cluster, to) -> cluster.quorum().ifPresent(quorum -> to.add(quorum.voters())));
-        clusterGauge(
+        addClusterGauge(
                 "quorate_cluster_healthy_voters",
                 "Voting members that are proven healthy. Absent without a quorum.",
                 (cluster, to) -> cluster.quorum().ifPresent(quorum -> to.add(quorum.healthy())));
-        clusterGauge(
+        addClusterGauge(
                 "quorate_cluster_failure_tolerance",
                 "How many more members may fail. -1 without a quorum; absent if the bot cannot see the cluster.",
                 (cluster, to) -> cluster.quorum()
@@ -120,7 +120,7 @@ final class ClusterMetrics {
     }
 
     private void addFindingMetrics() {
-        clusterGauge("quorate_findings", "Findings that hold now.", (cluster, to) -> {
+        addClusterGauge("quorate_findings", "Findings that hold now.", (cluster, to) -> {
             var kinds = cluster.view().findings().stream()
                     .map(one -> List.of(one.code().id(), one.severity().word()));
             to.addCounts(kinds, "code", "severity");
@@ -146,14 +146,14 @@ final class ClusterMetrics {
                         .filter(one -> cluster.catalog().orElseThrow().isOnDisk(one))
                         .flatMap(one -> one.proof().stream())
                         .map(Proof::at));
-        clusterGauge(
+        addClusterGauge(
                 "quorate_latest_snapshot_keys",
                 "The keys in the snapshot that `latest` means. Absent until they are counted.",
                 (cluster, to) -> cluster.catalog()
                         .flatMap(SnapshotCatalog::latest)
                         .flatMap(Snapshot::keyCount)
                         .ifPresent(count -> to.add((double) count.keys())));
-        clusterGauge(
+        addClusterGauge(
                 "quorate_held_snapshots",
                 "Snapshots that retention keeps because data was lost after them.",
                 (cluster, to) -> cluster.catalog()
@@ -163,18 +163,18 @@ final class ClusterMetrics {
     }
 
     private void addNewestTimeGauge(String name, String help, Function<ClusterData, Stream<Instant>> times) {
-        clusterGauge(
+        addClusterGauge(
                 name,
                 help,
                 (cluster, to) -> cluster.newestNotInFuture(times.apply(cluster)).ifPresent(to::addTime));
     }
 
-    private void observedGauge(String name, String help, BiConsumer<ClusterState, MetricsBuilder.Samples> measure) {
-        clusterGauge(name, help, (cluster, to) -> cluster.view().seen().ifPresent(seen -> measure.accept(seen, to)));
+    private void addObservedGauge(String name, String help, BiConsumer<ClusterState, MetricsBuilder.Samples> measure) {
+        addClusterGauge(name, help, (cluster, to) -> cluster.view().seen().ifPresent(seen -> measure.accept(seen, to)));
     }
 
     /// Adds the label `cluster` to each sample.
-    private void clusterGauge(String name, String help, BiConsumer<ClusterData, MetricsBuilder.Samples> measure) {
+    private void addClusterGauge(String name, String help, BiConsumer<ClusterData, MetricsBuilder.Samples> measure) {
         out.addGauge(name, help, to -> {
             for (var cluster : rows) {
                 var clusterName = cluster.view().inventory().name().value();

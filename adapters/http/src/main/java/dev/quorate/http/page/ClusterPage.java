@@ -78,7 +78,7 @@ record ClusterPage(
                 Badge.of(view.state()),
                 view.headline(),
                 view.seen()
-                        .map(seen -> Utc.clock(seen.at()) + ", " + RichText.formatSpan(seen.at(), now) + " ago")
+                        .map(seen -> Utc.clock(seen.at()) + ", " + RichText.formatTimeBetween(seen.at(), now) + " ago")
                         .orElse(""),
                 view.seen().filter(seen -> seen.at().plus(STALE).isBefore(now)).isPresent(),
                 remarks(view, now),
@@ -93,7 +93,7 @@ record ClusterPage(
                 snapshots,
                 catalog.flatMap(SnapshotCatalog::lastRestored)
                         .flatMap(Snapshot::proof)
-                        .map(testResult -> RichText.formatSpan(testResult.at(), now) + " ago")
+                        .map(testResult -> RichText.formatTimeBetween(testResult.at(), now) + " ago")
                         .orElse(""),
                 older > 0 ? RichText.formatCount(older, "older snapshot") : "",
                 view.seen().map(CertificateExpiry::listAll).orElse(List.of()).stream()
@@ -181,7 +181,9 @@ record ClusterPage(
                 .map(Badge::of);
         return new SnapshotRow(
                 snapshot.fileName(),
-                snapshot.isDatedAfter(now) ? "Dated in the future" : RichText.formatSpan(snapshot.at(), now) + " old",
+                snapshot.isDatedAfter(now)
+                        ? "Dated in the future"
+                        : RichText.formatTimeBetween(snapshot.at(), now) + " old",
                 Amounts.bytes(snapshot.bytes()),
                 String.format(Locale.ROOT, "%,d", snapshot.revision()),
                 testResult.orElse(new Badge(Badge.IDLE, "not tested")),
@@ -192,8 +194,9 @@ record ClusterPage(
     private static CertificateRow toCertificateRow(CertificateExpiry one, Instant now) {
         var days = one.daysLeft(now);
         var tone = days < DAYS_TO_RENEW ? Badge.WARN : Badge.GOOD;
-        var badge =
-                days < 0 ? new Badge(Badge.BAD, "expired") : new Badge(tone, RichText.formatSpan(now, one.notAfter()));
+        var badge = days < 0
+                ? new Badge(Badge.BAD, "expired")
+                : new Badge(tone, RichText.formatTimeBetween(now, one.notAfter()));
         var until = LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC).toString();
         return new CertificateRow(one.where().word(), one.what().words(), one.name(), until, badge);
     }

@@ -79,7 +79,7 @@ record OverviewPage(
                 .filter(view -> viewer.canSee(view.inventory().name()))
                 .map(RankedCluster::of)
                 .sorted(Comparator.comparing(RankedCluster::state)
-                        .thenComparingInt(cluster -> sortTolerance(cluster.view()))
+                        .thenComparingInt(cluster -> toleranceForSorting(cluster.view()))
                         .thenComparing(RankedCluster::order))
                 .toList();
         var query = SearchQuery.of(call);
@@ -107,7 +107,9 @@ record OverviewPage(
                 all.size() > FEW || !query.isEmpty(),
                 unhealthy,
                 healthy,
-                watchStatus.lag().compareTo(LATE) > 0 ? RichText.formatSpan(now.minus(watchStatus.lag()), now) : "",
+                watchStatus.lag().compareTo(LATE) > 0
+                        ? RichText.formatTimeBetween(now.minus(watchStatus.lag()), now)
+                        : "",
                 pages == 1 ? "" : range,
                 page == 1 ? "" : first.withParam("page", page - 1).toString(),
                 page == pages ? "" : first.withParam("page", page + 1).toString(),
@@ -115,7 +117,7 @@ record OverviewPage(
     }
 
     /// Healthy clusters all rank the same and so sort by name, which keeps their tiles from moving.
-    private static int sortTolerance(ClusterStatus view) {
+    private static int toleranceForSorting(ClusterStatus view) {
         return quorumOf(view)
                 .filter(quorum -> quorum.healthy() < quorum.voters())
                 .map(Quorum::failureTolerance)
@@ -168,7 +170,7 @@ record OverviewPage(
             more.add(RichText.formatCount(others, cause.isEmpty() ? "note" : "more finding"));
         }
         var quietUntil = view.quietUntil().filter(now::isBefore);
-        quietUntil.ifPresent(until -> more.add("quiet for " + RichText.formatSpan(now, until)));
+        quietUntil.ifPresent(until -> more.add("quiet for " + RichText.formatTimeBetween(now, until)));
         var run = view.seen()
                 .map(ClusterState::exam)
                 .flatMap(exam -> exam.underWay().or(() -> exam.runs().stream().findFirst()));

@@ -67,13 +67,13 @@ final class PageAuthenticator implements SignInLinks {
     }
 
     /// Returns whose link this is, without using it up. Link previews get no further than this.
-    Optional<String> holderOf(String ticket) {
-        return sessions.holderOf(ticket).map(PageSessions.Login::person);
+    Optional<String> findTicketHolder(String ticket) {
+        return sessions.findTicket(ticket).map(PageSessions.Login::person);
     }
 
     /// Empty if the link is unknown, used or too old.
     Optional<HttpReply> signIn(HttpCall call, String ticket) {
-        var person = holderOf(ticket);
+        var person = findTicketHolder(ticket);
         return sessions.redeem(ticket, sessionSecret(call)).map(secret -> {
             var address = call.peer().getHostAddress();
             LOG.info("{} signed in to the page from {}", person.orElse(""), address);

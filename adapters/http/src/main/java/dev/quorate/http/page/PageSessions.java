@@ -61,7 +61,7 @@ public final class PageSessions {
     }
 
     /// Does not use the ticket up.
-    synchronized Optional<Login> holderOf(String ticket) {
+    synchronized Optional<Login> findTicket(String ticket) {
         return findValid(tickets, ticket);
     }
 
@@ -95,8 +95,8 @@ public final class PageSessions {
 
     /// Ends every link and session with an account that is not its person's any more.
     synchronized void revokeUnknown(People people) {
-        for (var passes : List.of(tickets, sessions)) {
-            passes.values()
+        for (var logins : List.of(tickets, sessions)) {
+            logins.values()
                     .removeIf(login -> !login.grants().stream()
                             .allMatch(grant -> people.findByAccount(grant.account())
                                     .map(Person::name)
@@ -104,23 +104,23 @@ public final class PageSessions {
         }
     }
 
-    private Optional<Login> findValid(Map<String, Login> passes, String secret) {
-        return Optional.ofNullable(passes.get(hash(secret))).filter(login -> !login.isExpired(clock.now()));
+    private Optional<Login> findValid(Map<String, Login> logins, String secret) {
+        return Optional.ofNullable(logins.get(hash(secret))).filter(login -> !login.isExpired(clock.now()));
     }
 
-    private String storeWithNewSecret(SequencedMap<String, Login> passes, Login login) {
-        passes.values().removeIf(old -> old.isExpired(clock.now()));
-        var own = passes.entrySet().stream()
+    private String storeWithNewSecret(SequencedMap<String, Login> logins, Login login) {
+        logins.values().removeIf(old -> old.isExpired(clock.now()));
+        var own = logins.entrySet().stream()
                 .filter(entry -> entry.getValue().person().equals(login.person()))
                 .map(Map.Entry::getKey)
                 .toList();
         if (own.size() >= MOST_PER_PERSON) {
-            passes.remove(own.getFirst());
+            logins.remove(own.getFirst());
         }
         var bytes = new byte[SECRET_BYTES];
         random.nextBytes(bytes);
         var secret = HexFormat.of().formatHex(bytes);
-        passes.put(hash(secret), login);
+        logins.put(hash(secret), login);
         return secret;
     }
 

@@ -34,7 +34,7 @@ record RichText(List<Part> parts) {
         return String.format(Locale.ROOT, "%,d %s", count, Amounts.plural(count, thing, thing + "s"));
     }
 
-    static String formatSpan(Instant from, Instant to) {
+    static String formatTimeBetween(Instant from, Instant to) {
         return Amounts.roughly(Duration.between(from, to));
     }
 }

@@ -50,7 +50,7 @@ record TimelineView(List<Track> tracks, List<Tick> ticks, String description) {
 
     /// The lanes of the picture that a chat gets at the end of a run.
     static TimelineView of(List<RunEntry> run) {
-        var layout = QuorumPicture.sketch(run);
+        var layout = QuorumPicture.computeLayout(run);
         var tracks = new ArrayList<Track>();
         for (var lane : layout.lanes()) {
             var bars = lane.stretches().stream()

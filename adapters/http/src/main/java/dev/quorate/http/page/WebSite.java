@@ -81,7 +81,7 @@ public final class WebSite {
         index = new RunIndex(sources.auditRecord(), secretMask, sources.clock());
     }
 
-    public SignInLinks entrance() {
+    public SignInLinks signInLinks() {
         return pageAuthenticator;
     }
 
@@ -161,7 +161,7 @@ public final class WebSite {
     private HttpReply serveLogin(HttpCall call) {
         var ticket = call.query(PageAuthenticator.TICKET).orElse("");
         return pageAuthenticator
-                .holderOf(ticket)
+                .findTicketHolder(ticket)
                 .map(person -> templates.render(
                         200, "login", PageFrame.signedOut("Sign in"), Map.of("person", person, "ticket", ticket)))
                 .orElseGet(this::expiredLinkReply);

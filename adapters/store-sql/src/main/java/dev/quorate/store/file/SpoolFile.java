@@ -63,7 +63,7 @@ final class SpoolFile implements HostOutputSpool.OutputFile {
     }
 
     @Override
-    public synchronized Slice cutSlice() {
+    public synchronized Slice takeSlice() {
         flush();
         var kept = isBroken ? new Slice(name, slice.begin(), slice.begin(), 0, slice.receivedLines(), "") : slice;
         var cut = new Slice(name, kept.begin(), kept.end(), kept.lines(), kept.left(), Sha256.toHex(digest));

@@ -79,7 +79,7 @@ public final class DeliveryTable {
                     .bind("id", incoming.delivery().orElseThrow())
                     .map((found, _) -> DeliveryRow.of(found))
                     .findOne()
-                    .filter(this::isValid);
+                    .filter(this::mayBeStarted);
             row.ifPresent(_ -> setStage(transaction, incoming, "begun"));
             return row;
         });
@@ -103,7 +103,7 @@ public final class DeliveryTable {
         return database.withHandle(
                 handle -> handle.select("select * from delivery where stage = 'kept' order by number")
                         .map((row, _) -> DeliveryRow.of(row))
-                        .filter(this::isValid)
+                        .filter(this::mayBeStarted)
                         .map(DeliveryRow::toIncoming)
                         .list());
     }
@@ -140,7 +140,7 @@ public final class DeliveryTable {
                 .orElse(0L);
     }
 
-    private boolean isValid(DeliveryRow row) {
+    private boolean mayBeStarted(DeliveryRow row) {
         return isSigned(row) && (!signatures.hasKey() || (row.number() > before && !begun.contains(row)));
     }
 

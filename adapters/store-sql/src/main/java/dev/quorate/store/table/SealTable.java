@@ -131,13 +131,13 @@ public record SealTable(Jdbi database, RowSigner signatures) {
                     .bind("run", run)
                     .map((row, _) -> new LinkedSeal(EventSeal.of(row), row.getString("previous")))
                     .filter(linkedSeal -> linkedSeal.seal().isSigned(signatures))
-                    .forEach(linkedSeal -> heads.put(linkedSeal.seal().sequence(), linkedSeal::covers));
+                    .forEach(linkedSeal -> heads.put(linkedSeal.seal().sequence(), linkedSeal::matchesEvent));
             return heads;
         });
     }
 
     private record LinkedSeal(EventSeal seal, String previous) {
-        boolean covers(StoredEvent event) {
+        boolean matchesEvent(StoredEvent event) {
             var head = SealedEvent.computeHead(
                     seal.position(), previous, seal.run(), seal.sequence(), event.at(), event.kind(), event.body());
             return seal.head().equals(head);

@@ -37,7 +37,7 @@ final class SpoolFolderTest {
             for (var flood = 0; flood < 3; flood++) {
                 var from = flood * 10_000;
                 IntStream.range(from, from + 10_000).forEach(i -> file.add("line ä " + i));
-                var slice = file.cutSlice();
+                var slice = file.takeSlice();
                 assertThat(slice.file()).isEqualTo(RUN + "-1.log");
                 assertThat(slice.lines()).isEqualTo(10_000);
                 assertThat(slice.left()).isZero();
@@ -61,7 +61,7 @@ final class SpoolFolderTest {
             file.add("before");
             file.add(line);
             file.add("behind");
-            var slice = file.cutSlice();
+            var slice = file.takeSlice();
             assertThat(slice.lines()).isEqualTo(3);
             assertThat(read(spool, slice)).isEqualTo("before\n" + line + "\nbehind\n");
             assertThat(slice.sha256()).isEqualTo(Fingerprint.sha256(read(spool, slice)));
@@ -74,11 +74,11 @@ final class SpoolFolderTest {
         try (var file = spool.create(RUN)) {
             IntStream.range(0, 30).forEach(_ -> file.add("123456789"));
             file.add("1");
-            assertThat(file.cutSlice())
+            assertThat(file.takeSlice())
                     .extracting(Slice::lines, Slice::left, Slice::end)
                     .containsExactly(10L, 21L, 100L);
             file.add("2");
-            assertThat(file.cutSlice()).extracting(Slice::lines, Slice::left).containsExactly(0L, 1L);
+            assertThat(file.takeSlice()).extracting(Slice::lines, Slice::left).containsExactly(0L, 1L);
         }
         assertThat(own.resolve(RUN + "-1.log")).hasSize(100);
     }
@@ -88,7 +88,7 @@ final class SpoolFolderTest {
         isShort.set(true);
         try (var file = new SpoolFolder(own, disk, 1_000).create(RUN)) {
             file.add("one");
-            assertThat(file.cutSlice()).extracting(Slice::lines, Slice::left).containsExactly(0L, 1L);
+            assertThat(file.takeSlice()).extracting(Slice::lines, Slice::left).containsExactly(0L, 1L);
         }
     }
 
@@ -97,7 +97,7 @@ final class SpoolFolderTest {
         var file = Files.writeString(own.resolve("host-logs"), "no folder");
         try (var outputFile = SpoolFolder.inFolder(own, disk).create(RUN)) {
             outputFile.add("one");
-            assertThat(outputFile.cutSlice().left()).isEqualTo(1);
+            assertThat(outputFile.takeSlice().left()).isEqualTo(1);
         }
         assertThat(file).hasContent("no folder");
     }

@@ -71,14 +71,14 @@ final class ApproverNotifier<M> {
             var due = reminderTime(card);
             var left = Duration.between(chatCaller.wallTime(), due);
             if (left.isPositive()) {
-                next = NextTurn.sooner(next, chatCaller.now().plus(left));
+                next = NextTurn.earlierOf(next, chatCaller.now().plus(left));
             } else {
                 var until = remind(card);
                 if (until.isEmpty()) {
                     open.remove(card.run());
                     return chatCaller.now();
                 }
-                next = NextTurn.sooner(next, until.get());
+                next = NextTurn.earlierOf(next, until.get());
             }
         }
         return next;
@@ -107,10 +107,10 @@ final class ApproverNotifier<M> {
         }
         return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, message, key, written)) {
             case Result.Done<PostedMessage>(var sent) -> {
-                channelMetadata.store(Map.of(metadataKey, channelMetadata.withChannel(sent.id())));
+                channelMetadata.store(Map.of(metadataKey, channelMetadata.prefixWithChannel(sent.id())));
                 yield Optional.empty();
             }
-            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> no -> {
                 var until = chatCaller.retryTimeIfUnclear(no, written);
                 if (until.isEmpty()) {

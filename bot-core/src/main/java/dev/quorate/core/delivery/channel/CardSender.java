@@ -110,7 +110,7 @@ final class CardSender<M> {
                 opened.run();
                 yield chatCaller.now();
             }
-            case Result.Later<PostedMessage>(var pause) -> chatCaller.after(pause);
+            case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<PostedMessage> no -> markRefused(card, no.error());
         };
     }
@@ -150,7 +150,7 @@ final class CardSender<M> {
                 opened.run();
                 yield chatCaller.now();
             }
-            case Result.Later<PostedMessage>(var pause) -> chatCaller.after(pause);
+            case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<PostedMessage> no ->
                 retryTime(card, no).orElseGet(() -> {
                     channelMetadata.markDelivered(card.entries, Map.of());
@@ -181,7 +181,7 @@ final class CardSender<M> {
                 if (!turn.isAfter(chatCaller.now())) {
                     return turn;
                 }
-                next = NextTurn.sooner(next, turn);
+                next = NextTurn.earlierOf(next, turn);
             }
         }
         return next;
@@ -205,7 +205,7 @@ final class CardSender<M> {
                 }
                 yield markShown(card);
             }
-            case Result.Later<String>(var pause) -> chatCaller.after(pause);
+            case Result.Later<String>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<String> no
             when no.reach() == Result.Scope.UNCLEAR ->
                 isRefused ? retryTime(card, no).orElseGet(() -> markShown(card)) : markRefused(card, no.error());
@@ -228,7 +228,7 @@ final class CardSender<M> {
                 storePosted(card, sent, root);
                 yield chatCaller.now();
             }
-            case Result.Later<PostedMessage>(var pause) -> chatCaller.after(pause);
+            case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<PostedMessage> no -> {
                 LOG.error("no card of {} could be posted in {}: {}", card.newest.run(), chat, no.error());
                 yield markShown(card);

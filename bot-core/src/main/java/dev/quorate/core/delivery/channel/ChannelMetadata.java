@@ -105,7 +105,7 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
     public void markIncidentsShown(List<Long> entries, Map<String, String> messages) {
         var metadata = new HashMap<String, String>();
         messages.forEach((id, at) -> {
-            metadata.put(incidentKey(id, channel), at.isEmpty() ? "" : withChannel(at));
+            metadata.put(incidentKey(id, channel), at.isEmpty() ? "" : prefixWithChannel(at));
             if (!at.isEmpty()) {
                 // A reply to a call, such as `ack`, then needs no mention.
                 metadata.put(threadKey(channel, at), id);
@@ -146,7 +146,7 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
                 .map(stored -> stored.substring(channel.length() + 1));
     }
 
-    String withChannel(String at) {
+    String prefixWithChannel(String at) {
         return channel + " " + at;
     }
 
@@ -162,8 +162,8 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
     Map<String, String> cardMetadata(Card card, Place asked, String at, String root) {
         var metadata = new HashMap<String, String>();
         originOf(asked).ifPresent(origin -> metadata.put("asker/" + card.run(), origin.user()));
-        metadata.put(cardKey(card.run()), withChannel(at));
-        metadata.put(rootKey(card.run()), withChannel(root));
+        metadata.put(cardKey(card.run()), prefixWithChannel(at));
+        metadata.put(rootKey(card.run()), prefixWithChannel(root));
         metadata.put(threadKey(channel, root), card.run().value());
         metadata.put(planKey(card.request().plan().digest().hex()), card.run().value());
         return metadata;

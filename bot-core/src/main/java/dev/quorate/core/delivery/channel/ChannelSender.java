@@ -28,13 +28,13 @@ public final class ChannelSender<M> {
     private static final Duration SUMMARY_WAITS = Duration.ofSeconds(10);
 
     /// An item that must be posted in order.
-    private sealed interface Item {
-        record Line(OutboxEntry entry) implements Item {}
+    private sealed interface QueuedItem {
+        record Line(OutboxEntry entry) implements QueuedItem {}
 
-        record Opening(RunId run) implements Item {}
+        record FirstCard(RunId run) implements QueuedItem {}
 
         /// The journals and the picture of a finished run. What is not sent by `until` follows the summary.
-        record Attachments(RunId run, Instant until) implements Item {}
+        record Attachments(RunId run, Instant until) implements QueuedItem {}
     }
 
     private final ChatCaller<M> chatCaller;
@@ -43,21 +43,21 @@ public final class ChannelSender<M> {
     private final ApproverNotifier<M> approverNotifier;
     private final IncidentSender<M> incidents;
     private final HostLogSender<M> logs;
-    private final PictureSender<M> pictures;
-    private final BacklogReport<M> late;
-    private final Deque<Item> waiting = new ArrayDeque<>();
+    private final QuorumPictureSender<M> pictures;
+    private final LateDeliveryReporter<M> late;
+    private final Deque<QueuedItem> waiting = new ArrayDeque<>();
     private final Queue<OutboxEntry> arrived = new LinkedBlockingQueue<>(ROOM);
 
     public ChannelSender(String channel, DeliveryContext<M> context) {
         chatCaller = new ChatCaller<>(context, channel);
         var channelMetadata = new ChannelMetadata(context.outbox(), context.dialect(), channel);
-        late = new BacklogReport<>(chatCaller, channelMetadata, context);
+        late = new LateDeliveryReporter<>(chatCaller, channelMetadata, context);
         approverNotifier =
                 new ApproverNotifier<>(chatCaller, channelMetadata, context.rendering(), context.approvers());
         incidents = new IncidentSender<>(chatCaller, channelMetadata, context.rendering());
         cards = new CardSender<>(chatCaller, channelMetadata, context, approverNotifier);
         logs = new HostLogSender<>(chatCaller, channelMetadata, context, late);
-        pictures = new PictureSender<>(chatCaller, channelMetadata, context);
+        pictures = new QuorumPictureSender<>(chatCaller, channelMetadata, context);
         lines = new LineSender<>(chatCaller, channelMetadata, context, late, this::metadataFor, this::onDelivered);
     }
 
@@ -92,9 +92,9 @@ public final class ChannelSender<M> {
         if (!told.isAfter(now) || now.isBefore(chatCaller.pausedUntil())) {
             return told;
         }
-        var shown = NextTurn.sooner(
-                incidents.sendNext(), NextTurn.sooner(cards.sendNext(), approverNotifier.sendDueReminders()));
-        var next = NextTurn.sooner(told, shown);
+        var shown = NextTurn.earlierOf(
+                incidents.sendNext(), NextTurn.earlierOf(cards.sendNext(), approverNotifier.sendDueReminders()));
+        var next = NextTurn.earlierOf(told, shown);
         if (!next.isAfter(now) || !waiting.isEmpty()) {
             return next;
         }
@@ -102,7 +102,7 @@ public final class ChannelSender<M> {
         if (logs.isEmpty() && cards.isEmpty() && rest.equals(NextTurn.NEVER)) {
             rest = late.sendNext();
         }
-        return NextTurn.sooner(next, rest);
+        return NextTurn.earlierOf(next, rest);
     }
 
     /// Sorting reads stored metadata. If that fails, the outbox entry stays queued for the next turn.
@@ -117,7 +117,7 @@ public final class ChannelSender<M> {
         switch (entry.outgoing().notice()) {
             case Notice.CardShown(var card) -> {
                 if (cards.add(entry, card)) {
-                    waiting.addLast(new Item.Opening(card.run()));
+                    waiting.addLast(new QueuedItem.FirstCard(card.run()));
                 }
             }
             case Notice.Incident incident -> incidents.add(entry, incident);
@@ -127,7 +127,7 @@ public final class ChannelSender<M> {
                 if (endsStep(step)) {
                     logs.endLogs(step.run(), entry.number());
                 }
-                waiting.addLast(new Item.Line(entry));
+                waiting.addLast(new QueuedItem.Line(entry));
             }
             case Notice.RunChanged run -> {
                 if (pausesOrEndsRun(run)) {
@@ -135,9 +135,9 @@ public final class ChannelSender<M> {
                 }
                 if (run.state().isOver()) {
                     var until = chatCaller.deadlineAfter(SUMMARY_WAITS, entry.at());
-                    waiting.addLast(new Item.Attachments(run.run(), until));
+                    waiting.addLast(new QueuedItem.Attachments(run.run(), until));
                 }
-                waiting.addLast(new Item.Line(entry));
+                waiting.addLast(new QueuedItem.Line(entry));
             }
             case Notice.VoteCast _,
                     Notice.HealthSeen _,
@@ -149,7 +149,7 @@ public final class ChannelSender<M> {
                     Notice.AlreadyAsked _,
                     Notice.Timed _,
                     Notice.Abridged _,
-                    Notice.Broken _ -> waiting.addLast(new Item.Line(entry));
+                    Notice.Broken _ -> waiting.addLast(new QueuedItem.Line(entry));
         }
     }
 
@@ -177,7 +177,7 @@ public final class ChannelSender<M> {
                 metadata.putAll(logs.endMetadata(run.run(), entry.number()));
             }
             if (run.state().isOver() && !pictures.isSettled(run.run())) {
-                metadata.put(PictureSender.metadataKey(run.run()), PictureSender.OWED);
+                metadata.put(QuorumPictureSender.metadataKey(run.run()), QuorumPictureSender.OWED);
             }
         }
         return metadata;
@@ -186,25 +186,25 @@ public final class ChannelSender<M> {
     private Instant sendNextInOrder() {
         return switch (waiting.peekFirst()) {
             case null -> NextTurn.NEVER;
-            case Item.Opening(var run) -> cards.postFirstCard(run, waiting::removeFirst);
-            case Item.Attachments(var run, var until) -> sendAttachments(run, until);
-            case Item.Line _ -> lines.sendNext(firstLines());
+            case QueuedItem.FirstCard(var run) -> cards.postFirstCard(run, waiting::removeFirst);
+            case QueuedItem.Attachments(var run, var until) -> sendAttachments(run, until);
+            case QueuedItem.Line _ -> lines.sendNext(leadingLineEntries());
         };
     }
 
     private Instant sendAttachments(RunId run, Instant until) {
         if (chatCaller.now().isBefore(until) && (logs.hasLogsOf(run) || !pictures.isSettled(run))) {
             pictures.enqueue(run);
-            return NextTurn.sooner(until, logs.hasLogsOf(run) ? logs.sendNext() : pictures.sendNext());
+            return NextTurn.earlierOf(until, logs.hasLogsOf(run) ? logs.sendNext() : pictures.sendNext());
         }
         waiting.removeFirst();
         return chatCaller.now();
     }
 
-    private List<OutboxEntry> firstLines() {
+    private List<OutboxEntry> leadingLineEntries() {
         var first = new ArrayList<OutboxEntry>();
         for (var item : waiting) {
-            if (first.size() == LineBatch.MOST || !(item instanceof Item.Line(var entry))) {
+            if (first.size() == LineBatch.MOST || !(item instanceof QueuedItem.Line(var entry))) {
                 break;
             }
             first.add(entry);
@@ -214,7 +214,7 @@ public final class ChannelSender<M> {
 
     private void onDelivered(List<OutboxEntry> entries) {
         entries.forEach(entry -> {
-            waiting.remove(new Item.Line(entry));
+            waiting.remove(new QueuedItem.Line(entry));
             if (entry.outgoing().notice() instanceof Notice.RunChanged run
                     && run.state().isOver()) {
                 pictures.enqueue(run.run());

@@ -8,7 +8,7 @@ import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.LeaderOnlyClient;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.delivery.chat.Result.Certain;
+import dev.quorate.core.delivery.chat.Result.Resolved;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -64,14 +64,14 @@ public final class ChatCaller<M> {
         return steady.now();
     }
 
-    Instant after(Duration pause) {
+    Instant timeAfter(Duration pause) {
         return now().plus(pause);
     }
 
     /// Returns the steady time at which `span` has passed since the wall-clock time `from`; `span` from now at most.
     Instant deadlineAfter(Duration span, Instant from) {
         var passed = Duration.between(from, wallTime());
-        return after(passed.isNegative() ? span : span.minus(passed));
+        return timeAfter(passed.isNegative() ? span : span.minus(passed));
     }
 
     /// Returns the wall-clock time, for comparisons with stored times.
@@ -93,7 +93,7 @@ public final class ChatCaller<M> {
 
     /// - `message`: rendered only when it can be sent, because most turns end in waiting
     /// - `written`: when its outbox entry was written
-    Certain<PostedMessage> post(
+    Resolved<PostedMessage> post(
             Optional<String> thread, boolean broadcast, Supplier<M> message, MessageKey key, Instant written) {
         var already = messageCache.find(key);
         if (already.isPresent()) {
@@ -108,7 +108,7 @@ public final class ChatCaller<M> {
             Predicate<OwnMessage> hasKey =
                     own -> own.key().filter(key::isSameMessage).isPresent();
             var lookup = readBack(thread, since.get(), written, hasKey);
-            var answer = settle(
+            var answer = confirmByLookup(
                     key, lookup, own -> new PostedMessage(own.id(), own.key().orElse(key), true));
             if (answer.isPresent()) {
                 return answer.get();
@@ -119,10 +119,10 @@ public final class ChatCaller<M> {
         return recordPost(outcome, key, written);
     }
 
-    private Certain<PostedMessage> recordPost(Result<String> outcome, MessageKey key, Instant written) {
+    private Resolved<PostedMessage> recordPost(Result<String> outcome, MessageKey key, Instant written) {
         switch (outcome) {
             case Result.Done<String>(var id) -> {
-                unconfirmed.settle(key);
+                unconfirmed.markSettled(key);
                 messageCache.markPosted(id, key);
             }
             case Result.Unknown<String> _ -> unconfirmed.markInterrupted(key, wallTime());
@@ -132,7 +132,7 @@ public final class ChatCaller<M> {
     }
 
     /// An edit replaces the whole message, so it is safe to repeat.
-    public Certain<String> update(String id, Supplier<M> message, int reserve, Instant written) {
+    public Resolved<String> update(String id, Supplier<M> message, int reserve, Instant written) {
         var limiter = dialect.isOldMessage(id, wallTime()) ? limits.oldUpdates() : limits.updates();
         if (!limiter.tryTake(now(), reserve)) {
             return retryAt(limiter.freeAt(now(), reserve));
@@ -145,7 +145,7 @@ public final class ChatCaller<M> {
     }
 
     /// Chats do not store ephemeral messages, so after an interrupted call the same person may see one twice.
-    Certain<Boolean> postEphemeral(String user, Optional<String> thread, M message, Instant written) {
+    Resolved<Boolean> postEphemeral(String user, Optional<String> thread, M message, Instant written) {
         if (!posts.tryTake(now())) {
             return retryAt(posts.freeAt(now()));
         }
@@ -153,14 +153,14 @@ public final class ChatCaller<M> {
     }
 
     /// The file's title must be unique in its thread, because it identifies the file when reading back.
-    Certain<String> upload(ChatClient.Upload file, FileBody body, MessageKey key, Instant written) {
+    Resolved<String> upload(ChatClient.Upload file, FileBody body, MessageKey key, Instant written) {
         var already = messageCache.find(key);
         if (already.isPresent()) {
             return new Result.Done<>(already.get().id());
         }
-        var free = later(
+        var free = laterOf(
                 uploads.pausedUntil(),
-                later(posts.freeAt(now()), limits.uploads().freeAt(now())));
+                laterOf(posts.freeAt(now()), limits.uploads().freeAt(now())));
         if (free.isAfter(now())) {
             return retryAt(free);
         }
@@ -170,7 +170,7 @@ public final class ChatCaller<M> {
                 .or(() -> Optional.of(wallTime()).filter(_ -> uploads.isFailing()));
         if (since.isPresent()) {
             Predicate<OwnMessage> hasFile = own -> own.fileTitles().contains(file.title());
-            var answer = settle(key, readBack(file.thread(), since.get(), written, hasFile), OwnMessage::id);
+            var answer = confirmByLookup(key, readBack(file.thread(), since.get(), written, hasFile), OwnMessage::id);
             if (answer.isPresent()) {
                 return answer.get();
             }
@@ -183,7 +183,7 @@ public final class ChatCaller<M> {
         if (outcome instanceof Result.Unknown<String>) {
             unconfirmed.markInterrupted(key, wallTime());
         } else if (outcome instanceof Result.Done<String>) {
-            unconfirmed.settle(key);
+            unconfirmed.markSettled(key);
         }
         if (outcome instanceof Result.Unknown<String> || outcome instanceof Result.Unreached<String>) {
             if (!uploads.isFailing()) {
@@ -210,17 +210,17 @@ public final class ChatCaller<M> {
     }
 
     /// Returns our first message there that matches; empty if there is none or reading is not allowed.
-    Certain<Optional<OwnMessage>> findMessage(Optional<String> thread, Instant written, Predicate<OwnMessage> wanted) {
+    Resolved<Optional<OwnMessage>> findMessage(Optional<String> thread, Instant written, Predicate<OwnMessage> wanted) {
         return readBack(thread, UnconfirmedPosts.minusClockSkew(written), written, wanted);
     }
 
     /// Treats a refused read as "not found": posting twice is better than not posting.
-    private Certain<Optional<OwnMessage>> readBack(
+    private Resolved<Optional<OwnMessage>> readBack(
             Optional<String> thread, Instant since, Instant written, Predicate<OwnMessage> wanted) {
         if (!limits.reads().tryTake(now())) {
             return retryAt(limits.reads().freeAt(now()));
         }
-        return switch (resolveOutcome(api.readBack(channel, thread, since), limits.reads(), written)) {
+        return switch (resolveOutcome(api.listOwnMessages(channel, thread, since), limits.reads(), written)) {
             case Result.Done<List<OwnMessage>>(var there) ->
                 new Result.Done<>(there.stream().filter(wanted).findFirst());
             case Result.Later<List<OwnMessage>>(var pause) -> new Result.Later<>(pause);
@@ -228,7 +228,7 @@ public final class ChatCaller<M> {
         };
     }
 
-    private <T> Certain<T> resolveOutcome(Result<T> outcome, RateLimiter limiter, Instant written) {
+    private <T> Resolved<T> resolveOutcome(Result<T> outcome, RateLimiter limiter, Instant written) {
         var now = now();
         return switch (outcome) {
             case Result.Done<T>(var value) -> {
@@ -237,7 +237,7 @@ public final class ChatCaller<M> {
             }
             case Result.Later<T>(var pause) -> {
                 backoff.onAnswer(wallTime());
-                limiter.hold(now.plus(pause));
+                limiter.blockUntil(now.plus(pause));
                 yield new Result.Later<>(pause);
             }
             case Result.Unreached<T>(var why) -> retryAt(backoff.onFailure(now, wallTime(), why));
@@ -246,13 +246,15 @@ public final class ChatCaller<M> {
         };
     }
 
-    private <T> Certain<T> resolveRefusal(Result.Refused<T> no, Instant written) {
+    private <T> Resolved<T> resolveRefusal(Result.Refused<T> no, Instant written) {
         var now = now();
         backoff.onAnswer(wallTime());
         return switch (no.reach()) {
             case ACCOUNT -> retryAt(backoff.onRefusal(now, no));
             case CHANNEL ->
-                retryWhileDenied(no, written).<Certain<T>>map(this::retryAt).orElse(no);
+                retryTimeWhileDenied(no, written)
+                        .<Resolved<T>>map(this::retryAt)
+                        .orElse(no);
             case MESSAGE, UNCLEAR, THREAD -> no;
         };
     }
@@ -261,21 +263,21 @@ public final class ChatCaller<M> {
     /// unclear, the channel accepts nothing for now, and this returns when to retry the original. Returns empty if
     /// the refusal is known to be about this text, or has lasted too long.
     Optional<Instant> retryTimeIfUnclear(Result.Refused<?> no, Instant written) {
-        return no.reach() == Result.Scope.UNCLEAR ? retryWhileDenied(no, written) : Optional.empty();
+        return no.reach() == Result.Scope.UNCLEAR ? retryTimeWhileDenied(no, written) : Optional.empty();
     }
 
-    private Optional<Instant> retryWhileDenied(Result.Refused<?> no, Instant written) {
+    private Optional<Instant> retryTimeWhileDenied(Result.Refused<?> no, Instant written) {
         return wallTime().isBefore(written.plus(DENIED_RETRY_WINDOW))
                 ? Optional.of(backoff.onRefusal(now(), no))
                 : Optional.empty();
     }
 
     /// Settles an unconfirmed message by what was read back. Returns empty if it is not there, and so may be sent.
-    private <T> Optional<Certain<T>> settle(
-            MessageKey key, Certain<Optional<OwnMessage>> lookup, Function<OwnMessage, T> value) {
+    private <T> Optional<Resolved<T>> confirmByLookup(
+            MessageKey key, Resolved<Optional<OwnMessage>> lookup, Function<OwnMessage, T> value) {
         return switch (lookup) {
             case Result.Done<Optional<OwnMessage>>(var found) -> {
-                unconfirmed.settle(key);
+                unconfirmed.markSettled(key);
                 yield found.map(ownMessage -> new Result.Done<>(value.apply(ownMessage)));
             }
             case Result.Later<Optional<OwnMessage>>(var pause) -> Optional.of(new Result.Later<>(pause));
@@ -284,11 +286,11 @@ public final class ChatCaller<M> {
         };
     }
 
-    private <T> Certain<T> retryAt(Instant time) {
+    private <T> Resolved<T> retryAt(Instant time) {
         return new Result.Later<>(Duration.between(now(), time));
     }
 
-    private static Instant later(Instant one, Instant other) {
+    private static Instant laterOf(Instant one, Instant other) {
         return one.isAfter(other) ? one : other;
     }
 }

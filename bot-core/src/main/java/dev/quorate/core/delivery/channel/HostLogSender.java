@@ -24,7 +24,7 @@ final class HostLogSender<M> {
             ChatCaller<M> chatCaller,
             ChannelMetadata channelMetadata,
             DeliveryContext<M> context,
-            BacklogReport<M> late) {
+            LateDeliveryReporter<M> late) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
         liveLog = new LiveLogSender<>(chatCaller, channelMetadata, context.rendering(), late);
@@ -56,7 +56,7 @@ final class HostLogSender<M> {
     /// Ends the run's open logs when a step or the run ends or pauses. Steps never overlap, so the logs are complete.
     void endLogs(RunId run, long entry) {
         logs.stream()
-                .filter(log -> !log.isOver() && log.about().run().equals(run))
+                .filter(log -> !log.isOver() && log.source().run().equals(run))
                 .forEach(log -> log.end(entry));
     }
 
@@ -66,7 +66,7 @@ final class HostLogSender<M> {
     }
 
     boolean hasLogsOf(RunId run) {
-        return logs.stream().anyMatch(log -> log.about().run().equals(run));
+        return logs.stream().anyMatch(log -> log.source().run().equals(run));
     }
 
     boolean isEmpty() {
@@ -80,9 +80,9 @@ final class HostLogSender<M> {
             if (!turn.isAfter(chatCaller.now())) {
                 return turn;
             }
-            next = NextTurn.sooner(next, turn);
+            next = NextTurn.earlierOf(next, turn);
         }
         var over = logs.stream().filter(PendingHostLog::isOver).toList();
-        return over.isEmpty() ? next : NextTurn.sooner(next, files.sendNext(over, logs::removeAll));
+        return over.isEmpty() ? next : NextTurn.earlierOf(next, files.sendNext(over, logs::removeAll));
     }
 }

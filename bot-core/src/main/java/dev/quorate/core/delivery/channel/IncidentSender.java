@@ -23,7 +23,7 @@ final class IncidentSender<M> {
 
     private static final Logger LOG = LoggerFactory.getLogger(IncidentSender.class);
 
-    private record Pending(Notice.Incident newest, List<Long> entries, Instant firstWritten) {}
+    private record PendingIncident(Notice.Incident newest, List<Long> entries, Instant firstWritten) {}
 
     /// Remembers which of the chat's messages shows an incident.
     interface MessageIds {
@@ -36,7 +36,7 @@ final class IncidentSender<M> {
     private final ChatCaller<M> chatCaller;
     private final MessageIds messageIds;
     private final ChatRenderer<M> rendering;
-    private final Map<String, Pending> pending = new LinkedHashMap<>();
+    private final Map<String, PendingIncident> pending = new LinkedHashMap<>();
     /// The messages that the chat has refused as they are.
     private final Set<String> plain = new HashSet<>();
 
@@ -47,9 +47,9 @@ final class IncidentSender<M> {
     }
 
     void add(OutboxEntry entry, Notice.Incident incident) {
-        var old = pending.getOrDefault(incident.id(), new Pending(incident, List.of(), entry.at()));
+        var old = pending.getOrDefault(incident.id(), new PendingIncident(incident, List.of(), entry.at()));
         var entries = Stream.concat(old.entries().stream(), Stream.of(entry.number()));
-        pending.put(incident.id(), new Pending(incident, entries.toList(), old.firstWritten()));
+        pending.put(incident.id(), new PendingIncident(incident, entries.toList(), old.firstWritten()));
     }
 
     /// Returns the time of the next turn.
@@ -63,12 +63,12 @@ final class IncidentSender<M> {
             if (!turn.isAfter(chatCaller.now())) {
                 return turn;
             }
-            next = NextTurn.sooner(next, turn);
+            next = NextTurn.earlierOf(next, turn);
         }
         return next;
     }
 
-    private Instant postIncident(Pending one) {
+    private Instant postIncident(PendingIncident one) {
         var incident = one.newest();
         if (incident.stage() == Notice.Incident.Stage.REPLACED) {
             return markDelivered(one, Map.of());
@@ -84,16 +84,16 @@ final class IncidentSender<M> {
                 messageIds.markIncidentsShown(List.of(), where);
                 yield chatCaller.now();
             }
-            case Result.Later<PostedMessage>(var pause) -> chatCaller.after(pause);
+            case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<PostedMessage> no -> onRefused(one, no);
         };
     }
 
-    private Instant editIncident(Pending one, String message) {
+    private Instant editIncident(PendingIncident one, String message) {
         var incident = one.newest();
         return switch (chatCaller.update(message, () -> render(incident), 0, one.firstWritten())) {
             case Result.Done<String> _ -> markDelivered(one, Map.of());
-            case Result.Later<String>(var pause) -> chatCaller.after(pause);
+            case Result.Later<String>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<String> no when no.reach() == Result.Scope.UNCLEAR -> onRefused(one, no);
             case Result.Refused<String> _ -> {
                 // Somebody has deleted it, so it is posted again.
@@ -103,7 +103,7 @@ final class IncidentSender<M> {
         };
     }
 
-    private Instant onRefused(Pending one, Result.Refused<?> no) {
+    private Instant onRefused(PendingIncident one, Result.Refused<?> no) {
         LOG.error("a message of the watch was refused: {}. {}", no.error(), no.whatToDo());
         return plain.add(one.newest().id())
                 ? chatCaller.now()
@@ -116,7 +116,7 @@ final class IncidentSender<M> {
                 .message();
     }
 
-    private Instant markDelivered(Pending one, Map<String, String> messages) {
+    private Instant markDelivered(PendingIncident one, Map<String, String> messages) {
         messageIds.markIncidentsShown(one.entries(), messages);
         pending.remove(one.newest().id());
         plain.remove(one.newest().id());

@@ -32,7 +32,7 @@ final class LineSender<M> {
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
     private final ChatRenderer<M> rendering;
-    private final BacklogReport<M> late;
+    private final LateDeliveryReporter<M> late;
     private final String chat;
     private final DeliveryContext<M> context;
     /// Supplies more metadata to store when an outbox entry is delivered.
@@ -58,7 +58,7 @@ final class LineSender<M> {
             ChatCaller<M> chatCaller,
             ChannelMetadata channelMetadata,
             DeliveryContext<M> context,
-            BacklogReport<M> late,
+            LateDeliveryReporter<M> late,
             Function<OutboxEntry, Map<String, String>> extraMetadata,
             Consumer<List<OutboxEntry>> onDelivered) {
         this.chatCaller = chatCaller;
@@ -87,7 +87,7 @@ final class LineSender<M> {
                 .orElseGet(() -> render(entry).message());
         return switch (chatCaller.postEphemeral(commandOrigin.user(), commandOrigin.cardIn(), message, entry.at())) {
             case Result.Done<Boolean> _ -> markDelivered(List.of(entry), Optional.empty());
-            case Result.Later<Boolean>(var pause) -> chatCaller.after(pause);
+            case Result.Later<Boolean>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<Boolean> no
             when no.reach() == Result.Scope.UNCLEAR && refused.isEmpty() -> {
                 refused = Optional.of(no);
@@ -136,7 +136,7 @@ final class LineSender<M> {
                 alreadySent = Optional.of(sent);
                 yield Optional.empty();
             }
-            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> _
             when !together.key().with().isEmpty() -> {
                 goesAlone = true;
@@ -182,7 +182,7 @@ final class LineSender<M> {
                 LOG.error("{} takes no files; outbox entry {} goes without {}", chat, entry.number(), file.fileName());
                 yield Optional.empty();
             }
-            case Result.Later<String>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Later<String>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<String> no -> {
                 LOG.error(
                         "{} refused file {} of outbox entry {}: {}", chat, file.fileName(), entry.number(), no.error());
@@ -200,7 +200,7 @@ final class LineSender<M> {
         var key = MessageKey.of(entry.number(), "plain");
         return switch (chatCaller.post(isThreadGone ? Optional.empty() : thread, false, () -> plain, key, entry.at())) {
             case Result.Done<PostedMessage> _ -> Optional.empty();
-            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> no -> {
                 var until = chatCaller.retryTimeIfUnclear(no, entry.at());
                 if (until.isPresent()) {

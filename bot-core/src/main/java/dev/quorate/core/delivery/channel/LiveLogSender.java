@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /// The one message that shows the last lines of a journal while its step runs, and head and tail when it is over.
 record LiveLogSender<M>(
-        ChatCaller<M> sender, ChannelMetadata threads, ChatRenderer<M> rendering, BacklogReport<M> late) {
+        ChatCaller<M> sender, ChannelMetadata threads, ChatRenderer<M> rendering, LateDeliveryReporter<M> late) {
     private static final Logger LOG = LoggerFactory.getLogger(LiveLogSender.class);
     private static final Duration BETWEEN_EDITS = Duration.ofSeconds(3);
 
@@ -30,7 +30,7 @@ record LiveLogSender<M>(
         if (isTooLate(log)) {
             return NextTurn.NEVER;
         }
-        return postOrEdit(log, rendering.renderLiveLog(log.about(), log.lastLines(), log.lineCount()), RESERVE);
+        return postOrEdit(log, rendering.renderLiveLog(log.source(), log.lastLines(), log.lineCount()), RESERVE);
     }
 
     /// Gives the message its final content.
@@ -43,7 +43,7 @@ record LiveLogSender<M>(
 
     /// Checks whether the log was never shown live and it is too late to start.
     boolean isTooLate(PendingHostLog log) {
-        return !hasMessage(log) && late.isLate(log.newest());
+        return !hasMessage(log) && late.isLate(log.lastEntryTime());
     }
 
     boolean hasMessage(PendingHostLog log) {
@@ -52,17 +52,17 @@ record LiveLogSender<M>(
 
     private Instant postOrEdit(PendingHostLog log, M message, int reserve) {
         var tail = threads.liveLogMessage(log.name());
-        var thread = threads.threadRoot(log.about().run());
+        var thread = threads.threadRoot(log.source().run());
         var key = MessageKey.of(log.firstEntry(), "tail");
         return tail.isPresent()
-                ? afterEdit(log, sender.update(tail.get(), () -> message, reserve, log.newest()))
-                : afterPost(log, sender.post(thread, false, () -> message, key, log.begun()));
+                ? afterEdit(log, sender.update(tail.get(), () -> message, reserve, log.lastEntryTime()))
+                : afterPost(log, sender.post(thread, false, () -> message, key, log.firstEntryTime()));
     }
 
-    private Instant afterEdit(PendingHostLog log, Result.Certain<String> result) {
+    private Instant afterEdit(PendingHostLog log, Result.Resolved<String> result) {
         return switch (result) {
             case Result.Done<String> _ -> markShown(log);
-            case Result.Later<String>(var pause) -> sender.after(pause);
+            case Result.Later<String>(var pause) -> sender.timeAfter(pause);
             case Result.Refused<String> no -> {
                 LOG.error("the journal of {} is not watched any more: {}", log.name(), no.error());
                 threads.store(Map.of("tail/" + log.name(), ""));
@@ -72,13 +72,13 @@ record LiveLogSender<M>(
         };
     }
 
-    private Instant afterPost(PendingHostLog log, Result.Certain<PostedMessage> result) {
+    private Instant afterPost(PendingHostLog log, Result.Resolved<PostedMessage> result) {
         return switch (result) {
             case Result.Done<PostedMessage>(var sent) -> {
-                threads.store(Map.of("tail/" + log.name(), threads.withChannel(sent.id())));
+                threads.store(Map.of("tail/" + log.name(), threads.prefixWithChannel(sent.id())));
                 yield sent.wasFound() ? sender.now() : markShown(log);
             }
-            case Result.Later<PostedMessage>(var pause) -> sender.after(pause);
+            case Result.Later<PostedMessage>(var pause) -> sender.timeAfter(pause);
             case Result.Refused<PostedMessage> no -> {
                 LOG.error("the journal of {} is not watched: {}", log.name(), no.error());
                 log.isFinished = true;

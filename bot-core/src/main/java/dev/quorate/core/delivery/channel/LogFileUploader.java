@@ -49,14 +49,14 @@ final class LogFileUploader<M> {
         }
 
         RunId run() {
-            return first().about().run();
+            return first().source().run();
         }
     }
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
     private final ChatRenderer<M> rendering;
-    private final BacklogReport<M> late;
+    private final LateDeliveryReporter<M> late;
     private final DeliveryContext<M> context;
     private final LiveLogSender<M> liveLog;
     private Optional<PendingUpload<M>> current = Optional.empty();
@@ -65,7 +65,7 @@ final class LogFileUploader<M> {
             ChatCaller<M> chatCaller,
             ChannelMetadata channelMetadata,
             DeliveryContext<M> context,
-            BacklogReport<M> late,
+            LateDeliveryReporter<M> late,
             LiveLogSender<M> liveLog) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
@@ -75,10 +75,10 @@ final class LogFileUploader<M> {
         this.liveLog = liveLog;
     }
 
-    /// `over` holds the logs of all finished steps, in order, at least one. `done` receives the delivered ones.
-    Instant sendNext(List<PendingHostLog> over, Consumer<List<PendingHostLog>> done) {
+    /// `finished` holds the logs of all finished steps, in order, at least one. `done` receives the delivered ones.
+    Instant sendNext(List<PendingHostLog> finished, Consumer<List<PendingHostLog>> done) {
         if (current.isEmpty()) {
-            current = Optional.of(prepareNextFile(over));
+            current = Optional.of(prepareNextFile(finished));
         }
         var file = current.get();
         if (file.message().isPresent()) {
@@ -92,20 +92,21 @@ final class LogFileUploader<M> {
     }
 
     /// Picks the next file. An upload interrupted by a restart goes first: only it can already be in the chat.
-    private PendingUpload<M> prepareNextFile(List<PendingHostLog> over) {
-        var known =
-                over.stream().filter(log -> findStoredRange(log).isPresent()).findFirst();
-        var first = known.orElse(over.getFirst());
-        var ofRun = over.stream()
-                .filter(log -> log.about().run().equals(first.about().run()))
+    private PendingUpload<M> prepareNextFile(List<PendingHostLog> finished) {
+        var known = finished.stream()
+                .filter(log -> findStoredRange(log).isPresent())
+                .findFirst();
+        var first = known.orElse(finished.getFirst());
+        var ofRun = finished.stream()
+                .filter(log -> log.source().run().equals(first.source().run()))
                 .toList();
         var range = known.flatMap(this::findStoredRange).orElseGet(() -> chooseRange(ofRun));
-        var inRange = ofRun.stream().filter(log -> log.overAt() <= range.upTo());
-        return range.isAlone() ? alone(first, range) : combinedUpload(inRange.toList(), range);
+        var inRange = ofRun.stream().filter(log -> log.endEntry() <= range.upTo());
+        return range.isAlone() ? singleLogUpload(first, range) : combinedUpload(inRange.toList(), range);
     }
 
     private Optional<LogFileRange> findStoredRange(PendingHostLog log) {
-        return channelMetadata.pendingLogFile(log.about().run()).filter(range -> range.first() == log.firstEntry());
+        return channelMetadata.pendingLogFile(log.source().run()).filter(range -> range.first() == log.firstEntry());
     }
 
     /// Decides which of these logs share one file. A log that was shown live gets its own, because it already has a
@@ -113,34 +114,34 @@ final class LogFileUploader<M> {
     private LogFileRange chooseRange(List<PendingHostLog> ofRun) {
         var first = ofRun.getFirst();
         var upTo = 0L;
-        if (late.isLate(first.newest())) {
-            var end = findRangeEndLogUpload(ofRun);
+        if (late.isLate(first.lastEntryTime())) {
+            var end = findRangeEnd(ofRun);
             upTo = ofRun.stream()
-                    .mapToLong(PendingHostLog::overAt)
+                    .mapToLong(PendingHostLog::endEntry)
                     .filter(overAt -> overAt < end)
                     .max()
                     .orElse(0);
         }
-        var range = new LogFileRange(first.firstEntry(), upTo == 0 ? first.overAt() : upTo, upTo == 0);
-        channelMetadata.store(Map.of("file/" + first.about().run(), range.toMetadata()));
+        var range = new LogFileRange(first.firstEntry(), upTo == 0 ? first.endEntry() : upTo, upTo == 0);
+        channelMetadata.store(Map.of("file/" + first.source().run(), range.toMetadata()));
         return range;
     }
 
     /// Returns the outbox entry at which the file stops. The step that it ended is left out, for all of its hosts.
-    private long findRangeEndLogUpload(List<PendingHostLog> ofRun) {
+    private long findRangeEnd(List<PendingHostLog> ofRun) {
         var lines = 0L;
         var characters = 0L;
         for (var log : ofRun) {
             lines += log.lineCount();
             characters += log.characterCount();
             if (liveLog.hasMessage(log) || log.isSpilled() || lines > MOST_LINES || characters > MOST_CHARACTERS) {
-                return log.overAt();
+                return log.endEntry();
             }
         }
         return Long.MAX_VALUE;
     }
 
-    private PendingUpload<M> alone(PendingHostLog log, LogFileRange range) {
+    private PendingUpload<M> singleLogUpload(PendingHostLog log, LogFileRange range) {
         var dialect = context.dialect();
         var text = new LogFileContent(
                 log.readPieces(context),
@@ -151,9 +152,9 @@ final class LogFileUploader<M> {
                 List.of(log),
                 range,
                 Optional.empty(),
-                rendering.renderExcerpt(log.about(), log.excerptLines(), log.lineCount()),
+                rendering.renderExcerpt(log.source(), log.excerptLines(), log.lineCount()),
                 Optional.of(text),
-                rendering.describeLogFile(log.about(), log.lineCount(), text.sha256()));
+                rendering.describeLogFile(log.source(), log.lineCount(), text.sha256()));
     }
 
     private PendingUpload<M> combinedUpload(List<PendingHostLog> logs, LogFileRange range) {
@@ -175,9 +176,9 @@ final class LogFileUploader<M> {
         var key = MessageKey.of(file.extent().first(), "late");
         var thread = channelMetadata.threadRoot(file.run());
         var posted =
-                chatCaller.post(thread, false, () -> message, key, file.first().begun());
+                chatCaller.post(thread, false, () -> message, key, file.first().firstEntryTime());
         if (posted instanceof Result.Later<PostedMessage>(var pause)) {
-            return Optional.of(chatCaller.after(pause));
+            return Optional.of(chatCaller.timeAfter(pause));
         }
         if (posted instanceof Result.Refused<PostedMessage> no) {
             LOG.error("the late journals of {} are a file alone: {}", file.run(), no.error());
@@ -196,9 +197,9 @@ final class LogFileUploader<M> {
         var title = file.document().title() + " (from " + first + ")";
         var upload = new Upload(chatCaller.channel(), channelMetadata.threadRoot(file.run()), name, title, "", "");
         var key = MessageKey.of(first, "log");
-        return switch (chatCaller.upload(upload, file.body(), key, file.first().begun())) {
+        return switch (chatCaller.upload(upload, file.body(), key, file.first().firstEntryTime())) {
             case Result.Done<String> _ -> markDelivered(file, done);
-            case Result.Later<String>(var pause) -> chatCaller.after(pause);
+            case Result.Later<String>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<String> no -> {
                 var chat = context.dialect().name();
                 LOG.error("{} refused the file {}: {}. Its lines are in the record.", chat, name, no.error());
@@ -211,7 +212,7 @@ final class LogFileUploader<M> {
         var metadata = new HashMap<String, String>();
         var thread = channelMetadata.threadRoot(file.run());
         for (var log : file.logs()) {
-            metadata.putAll(late.countIfLate(log.newest(), log.lastEntry(), log.lineCount(), thread));
+            metadata.putAll(late.countIfLate(log.lastEntryTime(), log.lastEntry(), log.lineCount(), thread));
             if (liveLog.hasMessage(log)) {
                 metadata.put("tail/" + log.name(), "");
             }

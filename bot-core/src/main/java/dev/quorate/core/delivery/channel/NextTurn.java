@@ -8,7 +8,7 @@ public final class NextTurn {
 
     private NextTurn() {}
 
-    public static Instant sooner(Instant one, Instant other) {
+    public static Instant earlierOf(Instant one, Instant other) {
         return one.isBefore(other) ? one : other;
     }
 }

@@ -30,7 +30,7 @@ final class PendingHostLog {
     private final List<Long> entries = new ArrayList<>();
     private final List<String> first = new ArrayList<>();
     private final Deque<String> last = new ArrayDeque<>();
-    private final List<String> remarks = new ArrayList<>();
+    private final List<String> gapMarkers = new ArrayList<>();
     private final Map<String, String> errors = new LinkedHashMap<>();
     private final Instant begun;
     private Instant newest;
@@ -61,7 +61,7 @@ final class PendingHostLog {
         return about.run() + "/" + (mark.isUndo() ? "-" : "") + mark.step();
     }
 
-    Notice.HostLines about() {
+    Notice.HostLines source() {
         return about;
     }
 
@@ -84,8 +84,8 @@ final class PendingHostLog {
         last.addLast(line);
         if (last.size() > SHOWN) {
             var hidden = last.removeFirst();
-            if (OutputGapMarker.isMarker(hidden) && remarks.size() < MOST_REMARKS) {
-                remarks.add(hidden);
+            if (OutputGapMarker.isMarker(hidden) && gapMarkers.size() < MOST_REMARKS) {
+                gapMarkers.add(hidden);
             } else if (errors.size() < MOST_REMARKS && HostOutputLayout.isError(hidden)) {
                 errors.putIfAbsent(HostOutputLayout.similarityKey(hidden), hidden);
             }
@@ -101,7 +101,7 @@ final class PendingHostLog {
         return overAt > 0;
     }
 
-    long overAt() {
+    long endEntry() {
         return overAt;
     }
 
@@ -130,7 +130,7 @@ final class PendingHostLog {
     List<String> excerptLines() {
         var some = new ArrayList<>(first);
         some.addAll(errors.values());
-        some.addAll(remarks);
+        some.addAll(gapMarkers);
         if (left > 0) {
             some.add(OutputGapMarker.of(left + " lines came that were not kept; read them on the host"));
         }
@@ -152,11 +152,11 @@ final class PendingHostLog {
         return lines;
     }
 
-    Instant begun() {
+    Instant firstEntryTime() {
         return begun;
     }
 
-    Instant newest() {
+    Instant lastEntryTime() {
         return newest;
     }
 

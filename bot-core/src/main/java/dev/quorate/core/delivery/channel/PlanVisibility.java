@@ -15,7 +15,7 @@ public sealed interface PlanVisibility {
     /// The chat accepted the file with the whole plan but has not shown it yet.
     ///
     /// - `entry`: the outbox entry named in the file's title
-    record Sent(long entry) implements PlanVisibility {}
+    record FileSent(long entry) implements PlanVisibility {}
 
     /// The plan is in these messages of the card's thread: one with a file, or those that have it in parts.
     record InThread(List<String> ids) implements PlanVisibility {}
@@ -38,7 +38,7 @@ public sealed interface PlanVisibility {
         var rest = stored.substring(space + 1);
         return switch (space < 0 ? stored : stored.substring(0, space)) {
             case "card" -> new OnCard();
-            case "sent" -> new Sent(Long.parseLong(rest));
+            case "sent" -> new FileSent(Long.parseLong(rest));
             case "at" -> new InThread(List.of(rest.split(" ")));
             case "file", "missing" -> new Missing();
             default -> new Nowhere();
@@ -52,7 +52,7 @@ public sealed interface PlanVisibility {
                 switch (this) {
                     case Nowhere _ -> "nowhere";
                     case OnCard _ -> "card";
-                    case Sent(var entry) -> "sent " + entry;
+                    case FileSent(var entry) -> "sent " + entry;
                     case InThread(var ids) -> "at " + String.join(" ", ids);
                     case Missing _ -> "missing";
                 });
@@ -61,7 +61,7 @@ public sealed interface PlanVisibility {
     default boolean showsWholePlan() {
         return switch (this) {
             case OnCard _, InThread _ -> true;
-            case Nowhere _, Sent _, Missing _ -> false;
+            case Nowhere _, FileSent _, Missing _ -> false;
         };
     }
 }

@@ -40,7 +40,7 @@ final class UnconfirmedPosts {
     }
 
     /// Marks a message as settled: it is known not to exist, or it exists and has been handled.
-    void settle(MessageKey key) {
+    void markSettled(MessageKey key) {
         interrupted.remove(key.messageName());
         if (key.entry() <= lastBefore) {
             settled.add(settlementKey(key));

@@ -58,7 +58,7 @@ final class WholePlanSender<M> {
         return PlanVisibility.load(outbox, dialect.chat(), run);
     }
 
-    private void remember(RunId run, PlanVisibility where) {
+    private void storeVisibility(RunId run, PlanVisibility where) {
         channelMetadata.store(where.toMetadata(run));
     }
 
@@ -74,7 +74,7 @@ final class WholePlanSender<M> {
     /// Records that the card was just updated successfully, although it had been marked as missing.
     void markShown(Card card) {
         if (visibilityOf(card.run()) instanceof PlanVisibility.Missing) {
-            remember(card.run(), visibilityOn(card));
+            storeVisibility(card.run(), visibilityOn(card));
         }
     }
 
@@ -102,7 +102,7 @@ final class WholePlanSender<M> {
         return switch (visibilityOf(card.run())) {
             case PlanVisibility.InThread _ -> Optional.empty();
             case PlanVisibility.OnCard _ when showsAll(card) -> Optional.empty();
-            case PlanVisibility.Sent(var named) -> verifyFileShown(card, named, entry, written);
+            case PlanVisibility.FileSent(var named) -> verifyFileShown(card, named, entry, written);
             case PlanVisibility.OnCard _, PlanVisibility.Nowhere _, PlanVisibility.Missing _ -> {
                 var no = refused.get(card.run());
                 yield no == null ? uploadPlan(card, entry, written) : explainRefusal(card, entry, written, no);
@@ -117,11 +117,11 @@ final class WholePlanSender<M> {
         var file = new Upload(chatCaller.channel(), thread, plan.fileName(), fileTitle(card, entry), "", comment);
         return switch (chatCaller.upload(file, FileBody.of(plan.text()), MessageKey.of(entry, "whole"), written)) {
             case Result.Done<String> _ -> {
-                remember(card.run(), new PlanVisibility.Sent(entry));
+                storeVisibility(card.run(), new PlanVisibility.FileSent(entry));
                 awaited.put(card.run(), chatCaller.now());
                 yield Optional.of(chatCaller.now());
             }
-            case Result.Later<String>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Later<String>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<String> no -> Optional.of(markRefused(card, no));
         };
     }
@@ -139,7 +139,7 @@ final class WholePlanSender<M> {
         var text = "plan {} can be approved from another chat only: it was refused here, {}. {}";
         LOG.error(text, digest, no.error(), no.whatToDo());
         refused.put(card.run(), no.error());
-        remember(card.run(), new PlanVisibility.Nowhere());
+        storeVisibility(card.run(), new PlanVisibility.Nowhere());
         return chatCaller.now();
     }
 
@@ -159,7 +159,7 @@ final class WholePlanSender<M> {
                 markInThread(card.run(), List.of(file.get().id()));
                 yield Optional.empty();
             }
-            case Result.Later<Optional<OwnMessage>>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Later<Optional<OwnMessage>>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Done<Optional<OwnMessage>> _, Result.Refused<Optional<OwnMessage>> _ -> {
                 var since = awaited.computeIfAbsent(card.run(), _ -> chatCaller.now());
                 if (chatCaller.now().isBefore(since.plus(TO_APPEAR))) {
@@ -173,7 +173,7 @@ final class WholePlanSender<M> {
     }
 
     private void markInThread(RunId run, List<String> ids) {
-        remember(run, new PlanVisibility.InThread(ids));
+        storeVisibility(run, new PlanVisibility.InThread(ids));
         awaited.remove(run);
         pages.remove(run);
     }
@@ -195,7 +195,7 @@ final class WholePlanSender<M> {
                 markInThread(card.run(), ids);
                 yield Optional.empty();
             }
-            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> no -> {
                 pages.remove(card.run());
                 yield Optional.of(markRefused(card, no));
@@ -216,10 +216,10 @@ final class WholePlanSender<M> {
         var key = MessageKey.of(entry, "unreadable");
         return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, () -> words, key, written)) {
             case Result.Done<PostedMessage>(var sent) -> {
-                channelMetadata.store(Map.of(metadataKey, channelMetadata.withChannel(sent.id())));
+                channelMetadata.store(Map.of(metadataKey, channelMetadata.prefixWithChannel(sent.id())));
                 yield clearRefusal(card);
             }
-            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> no ->
                 clearRefusal(card).or(() -> chatCaller.retryTimeIfUnclear(no, written));
         };

@@ -29,13 +29,13 @@ public interface ChatClient<M> {
     Result<String> upload(Upload file, FileBody body);
 
     /// Returns our messages that are not older than `since`, from the thread or the channel's top level.
-    Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since);
+    Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since);
 
     /// Returns a URL that opens one of our messages; empty if the chat has none or does not answer.
     Optional<String> permalink(String channel, String id);
 
-    default Result<Boolean> stillExist(String channel, Optional<String> thread, List<String> ids) {
-        var found = readBack(channel, thread, Instant.EPOCH)
+    default Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
+        var found = listOwnMessages(channel, thread, Instant.EPOCH)
                 .map(there -> there.stream().map(OwnMessage::id).toList().containsAll(ids));
         return found instanceof Result.Refused<Boolean> no && no.reach() == Result.Scope.THREAD
                 ? new Result.Done<>(false)

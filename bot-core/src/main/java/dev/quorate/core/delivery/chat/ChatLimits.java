@@ -13,7 +13,7 @@ public record ChatLimits(Rate posts, Rate updates, Rate reads, Rate uploads, lon
     /// Allows one call per `each` on average, and bursts of up to `allowance` calls.
     public record Rate(Duration each, int allowance) {
         public RateLimiter newLimiter() {
-            return RateLimiter.cold(each, allowance);
+            return RateLimiter.withoutInitialBurst(each, allowance);
         }
     }
 
@@ -23,7 +23,7 @@ public record ChatLimits(Rate posts, Rate updates, Rate reads, Rate uploads, lon
             var updates = limits.updates();
             return new SharedLimiters(
                     updates.newLimiter(),
-                    RateLimiter.cold(updates.each().multipliedBy(10), updates.allowance()),
+                    RateLimiter.withoutInitialBurst(updates.each().multipliedBy(10), updates.allowance()),
                     limits.reads().newLimiter(),
                     limits.uploads().newLimiter());
         }

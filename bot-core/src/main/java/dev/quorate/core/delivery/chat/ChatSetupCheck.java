@@ -20,20 +20,20 @@ public abstract class ChatSetupCheck {
     protected final void checkRooms(List<String> channels, Consumer<String> check, String adviceForOthers) {
         channels.stream().limit(MOST_ROOMS).forEach(check);
         if (channels.size() > MOST_ROOMS) {
-            reportPoor(
+            reportWarning(
                     "rooms: only the first " + MOST_ROOMS + " of " + channels.size() + " were tried", adviceForOthers);
         }
     }
 
-    protected final void reportGood(String what) {
+    protected final void reportOk(String what) {
         results.add(new SetupCheckResult(Grade.GOOD, what, ""));
     }
 
-    protected final void reportPoor(String what, String instead) {
+    protected final void reportWarning(String what, String instead) {
         results.add(new SetupCheckResult(Grade.POOR, what, instead));
     }
 
-    protected final void reportBad(String what, String instead) {
+    protected final void reportFailure(String what, String instead) {
         results.add(new SetupCheckResult(Grade.BAD, what, instead));
     }
 }

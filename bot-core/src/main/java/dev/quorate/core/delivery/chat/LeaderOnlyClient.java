@@ -41,8 +41,8 @@ public record LeaderOnlyClient<M>(ChatClient<M> chat, BooleanSupplier isOurs) im
     }
 
     @Override
-    public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
-        return chat.readBack(channel, thread, since);
+    public Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since) {
+        return chat.listOwnMessages(channel, thread, since);
     }
 
     @Override
@@ -51,7 +51,7 @@ public record LeaderOnlyClient<M>(ChatClient<M> chat, BooleanSupplier isOurs) im
     }
 
     @Override
-    public Result<Boolean> stillExist(String channel, Optional<String> thread, List<String> ids) {
-        return chat.stillExist(channel, thread, ids);
+    public Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
+        return chat.messagesExist(channel, thread, ids);
     }
 }

@@ -65,7 +65,7 @@ public final class Reconnector {
         return state;
     }
 
-    public void report(ConnectionState now) {
+    public void setState(ConnectionState now) {
         state = now;
     }
 
@@ -78,7 +78,7 @@ public final class Reconnector {
                 }
                 case Result.Refused<T>(_, var advice, _) -> {
                     LOG.error("{}: {}", chat, advice);
-                    report(new ConnectionState.Refused(advice));
+                    setState(new ConnectionState.Refused(advice));
                     return Optional.empty();
                 }
                 case Result.Later<T>(var wait) ->
@@ -91,7 +91,7 @@ public final class Reconnector {
 
     private void reportAndWait(Duration time, String why) throws InterruptedException {
         LOG.warn("{} is not reached yet: {}", chat, why);
-        report(new ConnectionState.Connecting(why));
+        setState(new ConnectionState.Connecting(why));
         clock.pause(time);
     }
 
@@ -113,7 +113,7 @@ public final class Reconnector {
     }
 
     /// Returns the number of failed tries after a session has ended. A short session counts as one more.
-    public static int countTries(int before, Duration lived) {
+    public static int countFailedTries(int before, Duration lived) {
         return lived.compareTo(SHORT_LIFE) >= 0 ? 0 : before + 1;
     }
 

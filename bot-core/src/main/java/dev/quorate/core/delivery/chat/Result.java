@@ -7,18 +7,18 @@ import java.util.function.Function;
 public sealed interface Result<T> {
     /// An outcome that says what to do next: go on, wait, or give up. `ChatCaller` turns the other two into one of
     /// these.
-    sealed interface Certain<T> extends Result<T> {}
+    sealed interface Resolved<T> extends Result<T> {}
 
-    record Done<T>(T value) implements Certain<T> {}
+    record Done<T>(T value) implements Resolved<T> {}
 
     /// The call must wait for this time.
-    record Later<T>(Duration retryAfter) implements Certain<T> {}
+    record Later<T>(Duration retryAfter) implements Resolved<T> {}
 
     /// The chat could not be reached: nothing happened.
     record Unreached<T>(String why) implements Result<T> {}
 
     /// The chat refused the call, and would refuse it again.
-    record Refused<T>(String error, String whatToDo, Scope reach) implements Certain<T> {}
+    record Refused<T>(String error, String whatToDo, Scope reach) implements Resolved<T> {}
 
     /// The call broke off in flight, so it may or may not have taken effect.
     record Unknown<T>(String why) implements Result<T> {}

@@ -46,14 +46,14 @@ public final class BotLoginDetector implements Detector {
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> member.vitals().denial().map(denial -> toFinding(denial, member)).stream())
                 .findFirst()
-                .or(() -> detectPlainDenial(seen))
+                .or(() -> detectUnexplainedDenial(seen))
                 .map(finding -> finding.meaning(describeImpact(seen)))
                 .stream()
                 .toList();
     }
 
     /// Asking for the reason takes another login, for which the first answer may not have had the time.
-    private static Optional<Finding> detectPlainDenial(ClusterState seen) {
+    private static Optional<Finding> detectUnexplainedDenial(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> member.silence().stream())
                 .filter(silent -> silent.kind() == EndpointView.Silence.DENIED

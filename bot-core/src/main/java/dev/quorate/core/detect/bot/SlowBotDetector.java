@@ -62,7 +62,7 @@ public final class SlowBotDetector implements Detector {
 
     /// Whether the bot was too slow for an endpoint or a host of this observation.
     public static boolean missedAnyAnswer(ClusterState seen) {
-        return ObservedMember.all(seen).stream().anyMatch(SlowBotDetector::isUnknown)
+        return ObservedMember.all(seen).stream().anyMatch(SlowBotDetector::isStateUnknown)
                 || seen.hosts().stream()
                         .anyMatch(host -> host instanceof HostView.Unreached gone
                                 && gone.obstacle() == HostView.Obstacle.BOT_LATE);
@@ -73,7 +73,7 @@ public final class SlowBotDetector implements Detector {
         var silent = ObservedMember.all(seen).stream()
                 .filter(member -> !member.isAnswering())
                 .toList();
-        var unknown = silent.stream().filter(SlowBotDetector::isUnknown).toList();
+        var unknown = silent.stream().filter(SlowBotDetector::isStateUnknown).toList();
         if (unknown.isEmpty()) {
             return noteLostTime(seen.exam().lostLately()).stream().toList();
         }
@@ -89,7 +89,7 @@ public final class SlowBotDetector implements Detector {
     }
 
     /// If its host shows that etcd does not run, the member is down however slow the bot is.
-    private static boolean isUnknown(ObservedMember member) {
+    private static boolean isStateUnknown(ObservedMember member) {
         return member.isSilent(EndpointView.Silence.BOT_LATE) && !member.hasUnit(unit -> !unit.running());
     }
 

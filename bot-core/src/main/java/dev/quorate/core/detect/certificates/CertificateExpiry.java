@@ -68,7 +68,7 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
     }
 
     /// Whether the finding says that a certificate ends within 30 days.
-    public static boolean isDue(Finding finding) {
+    public static boolean isExpiringFinding(Finding finding) {
         return finding.code().equals(CertificateExpiryDetector.EXPIRING);
     }
 

@@ -120,7 +120,9 @@ public final class CertificateMismatchDetector implements Detector {
         var names = used.facts().names().isEmpty()
                 ? "no address"
                 : Formats.printable(String.join(", ", used.facts().names()));
-        return NAMES.on(member.host(), describe(member, used) + " is for " + names + " and not for " + dialed + ".")
+        return NAMES.on(
+                        member.host(),
+                        describeCertificate(member, used) + " is for " + names + " and not for " + dialed + ".")
                 .curedBy(adviseReissue(member, used, "that also names " + dialed));
     }
 
@@ -141,7 +143,7 @@ public final class CertificateMismatchDetector implements Detector {
         if (others.stream().noneMatch(other -> trustsPeer(member, other).orElse(true))) {
             return MemberCertificate.find(member, Role.PEER_CA)
                     .map(ca -> AUTHORITY
-                            .on(member.host(), describe(member, ca) + " is not the CA of the other members.")
+                            .on(member.host(), describeCertificate(member, ca) + " is not the CA of the other members.")
                             .curedBy(new Cure.ByHand("Copy " + theirs + " to " + ca.name() + " on " + member.host()
                                     + ". Then restart etcd there: it reads a CA only at its start.")));
         }
@@ -151,7 +153,7 @@ public final class CertificateMismatchDetector implements Detector {
     private static Finding wrongCaFinding(
             ObservedMember member, MemberCertificate used, String whichCa, String ending) {
         return AUTHORITY
-                .on(member.host(), describe(member, used) + " is not signed by the CA that " + whichCa + ".")
+                .on(member.host(), describeCertificate(member, used) + " is not signed by the CA that " + whichCa + ".")
                 .shownBy(Clue.read(member.seen().at(), "Its issuer is " + printableIssuer(used) + ending))
                 .curedBy(adviseReissue(member, used, "for " + member.host()));
     }
@@ -229,7 +231,7 @@ public final class CertificateMismatchDetector implements Detector {
     }
 
     private static Finding missingUsageFinding(ObservedMember member, MemberCertificate used, String usage) {
-        return USAGE.on(member.host(), describe(member, used) + " lacks the usage " + usage + ".")
+        return USAGE.on(member.host(), describeCertificate(member, used) + " lacks the usage " + usage + ".")
                 .curedBy(adviseReissue(member, used, "with the usages serverAuth and clientAuth"));
     }
 
@@ -284,7 +286,7 @@ public final class CertificateMismatchDetector implements Detector {
                 used.inspectCommand());
     }
 
-    private static String describe(ObservedMember member, MemberCertificate used) {
+    private static String describeCertificate(ObservedMember member, MemberCertificate used) {
         return "On " + member.host() + ", " + (used.isFile() ? "the certificate " : "") + used.name();
     }
 

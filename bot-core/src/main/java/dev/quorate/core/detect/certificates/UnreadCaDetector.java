@@ -48,7 +48,7 @@ public final class UnreadCaDetector implements Detector {
     private static Optional<Finding> detectRejection(ObservedMember member, MemberCertificate peer) {
         var judges = member.others().stream()
                 .filter(ObservedMember::isRunning)
-                .filter(other -> peer.chain().stream().anyMatch(chain -> rejects(other, member, chain)))
+                .filter(other -> peer.chain().stream().anyMatch(chain -> rejectsChain(other, member, chain)))
                 .sorted(Comparator.comparing(ObservedMember::isLeader))
                 .toList();
         if (judges.isEmpty()) {
@@ -66,7 +66,7 @@ public final class UnreadCaDetector implements Detector {
     }
 
     /// Whether the judge's CA file has signed the chain, and what its process has read of that file has not.
-    private static boolean rejects(ObservedMember judge, ObservedMember member, CertificateChain chain) {
+    private static boolean rejectsChain(ObservedMember judge, ObservedMember member, CertificateChain chain) {
         var file = MemberCertificate.listByRole(judge).get(Role.PEER_CA);
         if (file == null) {
             return false;
@@ -77,7 +77,7 @@ public final class UnreadCaDetector implements Detector {
                 .toList();
         return !signers.isEmpty()
                 && (StaleCertificateDetector.findUnreadCas(judge, file).containsAll(signers)
-                        || (hasChanged(judge, file)
+                        || (hasCaFileChanged(judge, file)
                                 && !findRejections(judge, member).isEmpty()));
     }
 
@@ -86,7 +86,7 @@ public final class UnreadCaDetector implements Detector {
                 + Pattern.quote(member.host().value()) + "\\]?:\\d.*signed by unknown authority"));
     }
 
-    private static boolean hasChanged(ObservedMember judge, MemberCertificate file) {
+    private static boolean hasCaFileChanged(ObservedMember judge, MemberCertificate file) {
         var process = judge.process();
         return process.isPresent()
                 && judge.inspection()

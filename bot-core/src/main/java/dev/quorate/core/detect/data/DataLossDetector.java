@@ -85,13 +85,13 @@ public final class DataLossDetector implements Detector {
                 ? finding.meaning("etcd began there with an empty disk, in a second cluster, and took writes. The"
                                 + " healthy members have the older history, which a recovery from "
                                 + host + " would give up.")
-                        .curedBy(adviseGivingUp(host, copies))
+                        .curedBy(adviseSetAside(host, copies))
                 : finding.meaning("Clients read old or empty data. Keep etcd stopped on " + host
                                 + ", and replace or remove no member.")
                         .curedBy(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)));
     }
 
-    private static List<Cure> adviseGivingUp(Address host, Copies copies) {
+    private static List<Cure> adviseSetAside(Address host, Copies copies) {
         var seen = copies.seen();
         var unit = seen.unit(host).orElseThrow();
         var data = seen.data(host).orElseThrow();
@@ -114,7 +114,7 @@ public final class DataLossDetector implements Detector {
         if (!sameId && !copies.unique().isEmpty()) {
             return finding;
         }
-        var snapshots = snapshotsWithMore(copies).stream()
+        var snapshots = findSnapshotsAhead(copies).stream()
                 .map(snapshot -> "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")");
         var setAside = new KeptCopies(copies.seen()).setAside();
         var kept = Stream.concat(snapshots, setAside.stream()).toList();
@@ -124,18 +124,18 @@ public final class DataLossDetector implements Detector {
         return finding.meaning((finding.meaning() + " " + where).strip()).curedBy(adviseRecovery(copies));
     }
 
-    private static List<Snapshot> snapshotsWithMore(Copies copies) {
+    private static List<Snapshot> findSnapshotsAhead(Copies copies) {
         var seen = copies.seen();
         var ahead = new KeptCopies(seen).snapshotsAheadOf(Copy.of(copies.cluster(), seen));
         return ahead.isEmpty()
-                ? RefoundedCluster.earlierSnapshots(seen).stream().limit(1).toList()
+                ? RebootstrappedCluster.earlierSnapshots(seen).stream().limit(1).toList()
                 : ahead;
     }
 
     /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
     private static List<Cure> adviseRecovery(Copies copies) {
         var seen = copies.seen();
-        var furthest = snapshotsWithMore(copies).stream().findFirst();
+        var furthest = findSnapshotsAhead(copies).stream().findFirst();
         var restore = furthest.stream()
                 .<Cure>map(snapshot -> new Cure.Command(
                         "Unless somebody went back on purpose, restore " + snapshot.fileName()

@@ -98,7 +98,7 @@ public final class QuotaDetector implements Detector {
         // `defragment cluster` declines where no member can be spared.
         var shrinking = health.quorum().failureTolerance() > 0 ? DEFRAGMENT : FREE_SPACE;
         var size = health.isFull()
-                ? Optional.of(exceededFinding(fullest))
+                ? Optional.of(quotaExceededFinding(fullest))
                 : detectNearQuota(fullest, shrinking).or(() -> detectFreePages(fullest, shrinking));
         var pressing = size.filter(Finding::matters).isPresent();
         var history = detectNoCompaction(fullest, pressing);
@@ -133,16 +133,16 @@ public final class QuotaDetector implements Detector {
         }
     }
 
-    private static Finding exceededFinding(Database fullest) {
+    private static Finding quotaExceededFinding(Database fullest) {
         return EXCEEDED.inCluster("A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.toEvidence())
                 .meaning("etcd refuses writes. Reads and deletes still work, and no member needs a replacement.")
-                .curedBy(fullest.shareOfQuota() > LOWERED ? adviseRaise(fullest) : List.of(FREE_SPACE));
+                .curedBy(fullest.shareOfQuota() > LOWERED ? adviseRaisingQuota(fullest) : List.of(FREE_SPACE));
     }
 
     /// The member reads its quota at its start. While another member is down, no plan restarts it or adds a member, so
     /// a person has to accept the outage.
-    private static List<Cure> adviseRaise(Database fullest) {
+    private static List<Cure> adviseRaisingQuota(Database fullest) {
         var member = fullest.member();
         var at = member.host();
         var cures = new ArrayList<Cure>();

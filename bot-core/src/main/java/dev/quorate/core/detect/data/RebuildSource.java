@@ -18,7 +18,7 @@ public record RebuildSource(ClusterState seen) {
     public List<Address> absentHosts() {
         return seen.hosts().stream()
                 .map(HostView::address)
-                .filter(host -> AbsentHostCures.isAway(host, seen) || isDismantled(host))
+                .filter(host -> AbsentHostCures.isAway(host, seen) || isEtcdUninstalled(host))
                 .toList();
     }
 
@@ -30,7 +30,7 @@ public record RebuildSource(ClusterState seen) {
     }
 
     /// Whether the host answers, has a member's endpoint, and has nothing any more that could start etcd.
-    private boolean isDismantled(Address host) {
+    private boolean isEtcdUninstalled(Address host) {
         return seen.facts(host)
                         .filter(facts -> facts.owner() instanceof HostView.Nobody)
                         .isPresent()

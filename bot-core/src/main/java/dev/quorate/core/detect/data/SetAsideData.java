@@ -39,11 +39,11 @@ public record SetAsideData(ClusterState seen) {
     public static Cure adviseMove(
             String words, Address host, HostView.UnitFacts unit, HostView.DataDirectory data, String label) {
         return new Cure.ByHand(
-                words, unit.stopCommand(), focusOn(host, unit, data).moveAside(label));
+                words, unit.stopCommand(), hostFocus(host, unit, data).moveAside(label));
     }
 
     /// Returns what has the commands that set a member's data aside, and that put it back.
-    private static HostFocus focusOn(Address host, HostView.UnitFacts unit, HostView.DataDirectory data) {
+    private static HostFocus hostFocus(Address host, HostView.UnitFacts unit, HostView.DataDirectory data) {
         return new HostFocus(host, unit.name(), data.path(), unit.walDirectory().orElse(""));
     }
 
@@ -65,7 +65,7 @@ public record SetAsideData(ClusterState seen) {
     private List<Cure> adviseRecovery(AsideCopy aside, HostView.UnitFacts unit) {
         var host = aside.host();
         var data = seen.data(host).orElseThrow();
-        var focus = focusOn(host, unit, data);
+        var focus = hostFocus(host, unit, data);
         var lines = new ArrayList<>(List.of(unit.stopCommand()));
         if (data.hasMember()) {
             lines.add(focus.moveAside("older"));

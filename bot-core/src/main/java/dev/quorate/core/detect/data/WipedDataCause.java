@@ -54,13 +54,14 @@ public final class WipedDataCause implements HostCause {
     public Optional<Finding> detect(ObservedHost host) {
         if (!host.isMember()
                 || host.member()
-                        .filter(member -> !member.started() && !RefoundedCluster.wasNotAdded(member, host.seen()))
+                        .filter(member ->
+                                !member.started() && !RebootstrappedCluster.isUnstartedFounder(member, host.seen()))
                         .isPresent()) {
             return Optional.empty();
         }
         return detectEmptyDirectory(host)
                 .or(() -> detectShortLog(host))
-                .or(() -> detectDefect(host))
+                .or(() -> detectDataDefect(host))
                 .map(new DataLossCures(host)::addCures);
     }
 
@@ -105,7 +106,7 @@ public final class WipedDataCause implements HostCause {
 
     /// etcd need not have complained: it may be stopped, or wait for a quorum. Data that the cluster lacks is no
     /// such case, however it got there.
-    private static Optional<Finding> detectDefect(ObservedHost host) {
+    private static Optional<Finding> detectDataDefect(ObservedHost host) {
         var at = host.address();
         var data = Copy.on(at, host.seen()).map(copy -> host.evidence("Its data has " + copy.words() + ".")).stream()
                 .toList();

@@ -70,13 +70,14 @@ public final class AbsentHostCures {
         if (seen.health() instanceof ClusterHealth.Clear clear
                 && clear.members().stream()
                         .anyMatch(member -> member.address().equals(host) && isGone(member, clear, seen))) {
-            return List.of(new Cure.Choice(askIfReturning(List.of(host)), back, adviseGivingUp(host, clear, seen)));
+            return List.of(
+                    new Cure.Choice(askIfReturning(List.of(host)), back, adviseReplaceOrRemove(host, clear, seen)));
         }
         return back;
     }
 
     /// etcd adds no member while another voter is down.
-    private static List<Cure> adviseGivingUp(Address host, ClusterHealth.Clear clear, ClusterState seen) {
+    private static List<Cure> adviseReplaceOrRemove(Address host, ClusterHealth.Clear clear, ClusterState seen) {
         var isOnlyOne = clear.healthyVoters().size() + 1 == clear.members().size()
                 && clear.learners().isEmpty();
         var replacement = Spares.in(seen).stream()

@@ -27,7 +27,7 @@ public record HostCures(ObservedHost host) {
         var first = stop.isPresent() ? "stop etcd, so that it cannot start before I have checked its data. Then " : "";
         var commands = Stream.concat(stop.map(UnitFacts::stopCommand).stream(), Stream.of(lines));
         var repair = new Cure.ByHand("On " + host.address() + ", " + first + what + ".", commands.toList());
-        return Stream.concat(Stream.of(repair), startAfterwards(stop.isPresent()).stream())
+        return Stream.concat(Stream.of(repair), adviseStartAfterRepair(stop.isPresent()).stream())
                 .toList();
     }
 
@@ -84,7 +84,7 @@ public record HostCures(ObservedHost host) {
                 .collect(Collectors.joining(" or "));
     }
 
-    private Optional<Cure> startAfterwards(boolean stoppedByHand) {
+    private Optional<Cure> adviseStartAfterRepair(boolean stoppedByHand) {
         return host.unit()
                 .filter(_ -> host.isMember() && host.hasWal())
                 .map(_ -> startMember(

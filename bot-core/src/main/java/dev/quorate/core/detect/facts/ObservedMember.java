@@ -92,12 +92,12 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
     }
 
     /// Returns the durations that were measured between the two samples.
-    public Optional<Histogram> recentTimes(Metric metric) {
+    public Optional<Histogram> recentLatencies(Metric metric) {
         return vitals().gained().map(gain -> gain.timesOf(metric));
     }
 
     /// Returns the durations that were measured since its start.
-    public Optional<Histogram> allTimes(Metric metric) {
+    public Optional<Histogram> latenciesSinceStart(Metric metric) {
         return vitals().latest().map(sample -> sample.timesOf(metric));
     }
 

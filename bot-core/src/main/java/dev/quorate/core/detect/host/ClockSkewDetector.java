@@ -45,7 +45,7 @@ public final class ClockSkewDetector implements Detector {
         for (var host : hosts) {
             var others =
                     hosts.stream().filter(other -> clocksDiffer(host, other)).toList();
-            var votes = others.size() + (isOffBot(host) ? 1 : 0);
+            var votes = others.size() + (differsFromBotClock(host) ? 1 : 0);
             if (!others.isEmpty() && 2 * votes > hosts.size()) {
                 found.add(toFinding(host, others.getFirst(), seen));
             }
@@ -55,16 +55,16 @@ public final class ClockSkewDetector implements Detector {
 
     /// Returns the hosts that have no finding, although their clocks differ from the bot's: they agree with the other
     /// members, or are no members.
-    public static List<Address> findOnlyOffBot(ClusterState seen) {
+    public static List<Address> findSkewedOnlyFromBot(ClusterState seen) {
         var found = new ClockSkewDetector().in(seen);
         return ObservedHost.all(seen)
-                .filter(host -> isOffBot(host.view()))
+                .filter(host -> differsFromBotClock(host.view()))
                 .map(ObservedHost::address)
                 .filter(host -> found.stream().noneMatch(finding -> finding.isOn(host)))
                 .toList();
     }
 
-    private static boolean isOffBot(HostView.Reached host) {
+    private static boolean differsFromBotClock(HostView.Reached host) {
         return host.facts().skew().abs().compareTo(MOST.plus(readingError(host))) > 0;
     }
 

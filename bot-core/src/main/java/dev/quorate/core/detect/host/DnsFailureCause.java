@@ -49,7 +49,7 @@ public final class DnsFailureCause implements HostCause {
                 .filter(line -> line.source() == LogLine.Source.ETCD
                         && (!isRunning || line.at().isAfter(since)))
                 .filter(line ->
-                        AT_START.matcher(line.text()).find() || (isRunning && namesLivingHost(line, host.seen())))
+                        AT_START.matcher(line.text()).find() || (isRunning && mentionsRunningHost(line, host.seen())))
                 .toList();
         var at = host.address();
         var start = new HostCures(host).startMember("Then start etcd, if it does not come back by itself.");
@@ -63,11 +63,12 @@ public final class DnsFailureCause implements HostCause {
                     .curedBy(new Cure.ByHand(words, "getent hosts -- " + name))
                     .curedBy(isRunning || !host.hasWal() ? List.of() : List.of(start));
             return new LoggedFaultCheck(host)
-                    .confirm(line.line(), finding, "etcd on " + at + " could not resolve the name " + name + ".");
+                    .confirmFinding(
+                            line.line(), finding, "etcd on " + at + " could not resolve the name " + name + ".");
         });
     }
 
-    private static boolean namesLivingHost(LogLine line, ClusterState seen) {
+    private static boolean mentionsRunningHost(LogLine line, ClusterState seen) {
         var living = seen.hosts().stream()
                 .filter(host -> host.unit().filter(HostView.UnitFacts::running).isPresent())
                 .map(host -> host.address().value())

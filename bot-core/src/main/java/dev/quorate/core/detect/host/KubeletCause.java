@@ -118,7 +118,8 @@ public final class KubeletCause implements HostCause {
                     .curedBy(adviseCorrection(host)));
         }
         return files.contains(Container.MANIFESTS)
-                        && !(host.quorum().isPresent() && LeftoverMemberDetector.isCleaned(host.address(), host.seen()))
+                        && !(host.quorum().isPresent()
+                                && LeftoverMemberDetector.isEtcdRemoved(host.address(), host.seen()))
                 ? Optional.of(manifestFinding(host, "its manifest is missing")
                         .shownBy(host.evidence("There is no " + Container.MANIFEST + "."))
                         .curedBy(new Cure.ByHand(

@@ -59,7 +59,7 @@ public record LoggedFaultCheck(ObservedHost host) {
 
     /// Returns a finding that rests on this line, as far as the present bears it out. `past` is its summary in the
     /// past tense. Whoever has stopped the unit since has probably dealt with the fault.
-    Optional<Finding> confirm(LogLine line, Finding finding, String past) {
+    Optional<Finding> confirmFinding(LogLine line, Finding finding, String past) {
         return switch (checkLine(line)) {
             case HOLDS -> Optional.of(finding);
             case MENDED -> Optional.empty();
@@ -97,7 +97,8 @@ public record LoggedFaultCheck(ObservedHost host) {
                         found -> isDataPath(found.group(1)) ? State.UNKNOWN : checkFile(found.group(1), line)),
                 new Rule(MissingFileCause.NO_SETTINGS, _ -> fixedIf(hasEnvironmentFiles() && hasChangedSince(line))),
                 new Rule(MissingFileCause.NO_USER, _ -> checkUser()),
-                new Rule(MissingFileCause.NO_DIRECTORY, _ -> fixedIf(entersAllDirectories() && hasChangedSince(line))),
+                new Rule(
+                        MissingFileCause.NO_DIRECTORY, _ -> fixedIf(canEnterAllDirectories() && hasChangedSince(line))),
                 new Rule(MissingFileCause.NO_PROGRAM, found -> checkProgram(found.group(1), found.group(2), line)),
                 new Rule(PortOrLockCause.TAKEN, found -> checkPort(found.group(2))),
                 new Rule(PortOrLockCause.NOT_OURS, found -> checkAddress(found.group(1))),
@@ -164,7 +165,7 @@ public record LoggedFaultCheck(ObservedHost host) {
                         && filesChangedSince(line).anyMatch(path::equals));
     }
 
-    private boolean entersAllDirectories() {
+    private boolean canEnterAllDirectories() {
         var paths = host.lookups().paths();
         return !paths.isEmpty()
                 && paths.stream()

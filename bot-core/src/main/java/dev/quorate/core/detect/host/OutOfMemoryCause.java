@@ -56,7 +56,7 @@ public final class OutOfMemoryCause implements HostCause {
         return host.lastStart()
                 .find(KILLED)
                 .or(() -> host.lastStart().find(STARVED))
-                .map(line -> new LoggedFaultCheck(host).confirm(line.line(), finding, finding.summary()))
+                .map(line -> new LoggedFaultCheck(host).confirmFinding(line.line(), finding, finding.summary()))
                 .orElse(Optional.of(finding));
     }
 

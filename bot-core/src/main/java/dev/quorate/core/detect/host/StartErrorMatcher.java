@@ -38,7 +38,7 @@ record StartErrorMatcher(ObservedHost host) {
                     .meaning(HostCures.DATA_IS_FINE)
                     .curedBy(cures.apply(line));
             var past = "The last start of etcd on " + at + " failed. The cause at that time was: " + cause;
-            return new LoggedFaultCheck(host).confirm(line.line(), finding, past);
+            return new LoggedFaultCheck(host).confirmFinding(line.line(), finding, past);
         });
     }
 }

@@ -59,7 +59,7 @@ public final class StartTimeoutCause implements HostCause {
                         .curedBy(new HostCures(host)
                                 .overrideUnit(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")))
                 .flatMap(finding -> ends.find(TIMED_OUT)
-                        .map(line -> new LoggedFaultCheck(host).confirm(line.line(), finding, past))
+                        .map(line -> new LoggedFaultCheck(host).confirmFinding(line.line(), finding, past))
                         .orElse(Optional.of(finding)));
     }
 

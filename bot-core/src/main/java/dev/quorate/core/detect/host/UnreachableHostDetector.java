@@ -73,7 +73,7 @@ public final class UnreachableHostDetector implements Detector {
 
     private static Finding toFinding(HostView.Unreached host, EndpointView.Silent silent, ClusterState seen) {
         var at = host.address();
-        var ofPeers = findPeerEvidence(at, seen);
+        var ofPeers = findPeerDialErrors(at, seen);
         var extent = ofPeers.isEmpty()
                 ? "The host may be down, or only cut off from me."
                 : "The other members cannot reach it either.";
@@ -87,7 +87,7 @@ public final class UnreachableHostDetector implements Detector {
                 .curedBy(AbsentHostCures.advise(at, seen));
     }
 
-    private static List<Clue> findPeerEvidence(Address host, ClusterState seen) {
+    private static List<Clue> findPeerDialErrors(Address host, ClusterState seen) {
         var failure = Pattern.compile(
                 "(dial tcp |->)" + Pattern.quote(host.value() + ":") + ".{0,40}(timeout|no route|unreachable)");
         return seen.hosts().stream()

@@ -81,7 +81,7 @@ public final class UnwritableDiskCause implements HostCause {
                     .meaning("Its data may be damaged. A new member on that disk would be at the same risk.")
                     .curedBy(new HostCures(host).repairByHand(CHECK_DISK, "dmesg --level=err,crit"));
             return new LoggedFaultCheck(host)
-                    .confirm(line.line(), finding, "etcd on " + at + " exited because its disk failed.");
+                    .confirmFinding(line.line(), finding, "etcd on " + at + " exited because its disk failed.");
         });
     }
 
@@ -100,7 +100,7 @@ public final class UnwritableDiskCause implements HostCause {
                 .curedBy(new HostCures(host)
                         .editSettings("correct ProtectSystem=, ReadWritePaths= or the container's mount"));
         return new LoggedFaultCheck(host)
-                .confirm(line.line(), finding, etcd + " saw " + line.group(1) + " as read-only.");
+                .confirmFinding(line.line(), finding, etcd + " saw " + line.group(1) + " as read-only.");
     }
 
     private static List<Clue> findKernelErrors(ObservedHost host) {

@@ -93,7 +93,7 @@ public final class BacklogDetector implements Detector {
     }
 
     /// Whether the finding only describes the silence of a member that one of `all` shows to be defragmenting.
-    public static boolean isPartOfPause(Finding finding, List<Finding> all) {
+    public static boolean isCausedByDefrag(Finding finding, List<Finding> all) {
         return !finding.code().equals(DEFRAGMENTING)
                 && switch (finding.layer()) {
                     case BOT, LOAD, PROCESS, UNKNOWN -> true;

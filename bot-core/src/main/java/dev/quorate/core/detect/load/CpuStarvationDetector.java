@@ -47,22 +47,22 @@ public final class CpuStarvationDetector implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
-                .filter(CpuStarvationDetector::isAffected)
+                .filter(CpuStarvationDetector::isStarved)
                 .map(CpuStarvationDetector::toFinding)
                 .toList();
     }
 
     /// etcd blames the disk for a late heartbeat whatever the cause, so the disk is asked first.
-    static boolean isAffected(ObservedMember member) {
+    static boolean isStarved(ObservedMember member) {
         return member.isRunning()
                 && (findThrottling(member).isPresent()
-                        || (describeLateBeats(member).isPresent() && !SlowDiskDetector.isAffected(member)));
+                        || (describeLateHeartbeats(member).isPresent() && !SlowDiskDetector.hasSlowDisk(member)));
     }
 
     private static Finding toFinding(ObservedMember member) {
         var host = member.host();
         var throttling = findThrottling(member);
-        var diskIsQuick = member.recentTimes(Metric.WAL_FSYNC)
+        var diskIsQuick = member.recentLatencies(Metric.WAL_FSYNC)
                 .filter(times -> times.count() > 0 && times.slowerThan(Duration.ofMillis(128)) == 0)
                 .isPresent();
         var summary = throttling.isPresent()
@@ -80,7 +80,7 @@ public final class CpuStarvationDetector implements Detector {
                 .shownBy(throttling.map(limit -> Clue.read(member.seen().at(), describeLimit(limit))).stream()
                         .toList())
                 .shownBy(member.logEvidence(LATE))
-                .shownBy(describeLateBeats(member).map(member::sampleEvidence).stream()
+                .shownBy(describeLateHeartbeats(member).map(member::sampleEvidence).stream()
                         .toList())
                 .meaning("Its requests are slow, and it may seem down."
                         + new ElectionHistory(member.seen()).describeElections())
@@ -112,14 +112,14 @@ public final class CpuStarvationDetector implements Detector {
     }
 
     private static Optional<HostExam.Throttling> findThrottling(ObservedMember member) {
-        var suffers = !member.isServing() || describeLateBeats(member).isPresent();
+        var suffers = !member.isServing() || describeLateHeartbeats(member).isPresent();
         return member.process()
                 .flatMap(HostExam.EtcdProcess::throttling)
                 .filter(limit -> limit.periods() >= ENOUGH_PERIODS
                         && (suffers ? 4 : 2) * limit.throttledPeriods() >= limit.periods());
     }
 
-    private static Optional<String> describeLateBeats(ObservedMember member) {
+    private static Optional<String> describeLateHeartbeats(ObservedMember member) {
         var gained = member.increaseOf(Metric.LATE_HEARTBEATS);
         if (gained >= LATE_BETWEEN_SAMPLES) {
             return Optional.of(gained + " heartbeats were late in the last " + member.describeWindow() + ".");

@@ -62,7 +62,7 @@ record ElectionHistory(ClusterState seen) {
     }
 
     /// Whether the leader has stayed for longer than the elections went on: for one to five minutes.
-    boolean isCalm() {
+    boolean isLeaderStable() {
         var times = findLines(ELECTED).map(LogLine::at).sorted().toList();
         if (times.isEmpty()) {
             return countBetweenSamples() == 0;
@@ -72,7 +72,7 @@ record ElectionHistory(ClusterState seen) {
         return countBetweenSamples() == 0 && calmAt.isBefore(seen.at());
     }
 
-    List<Clue> lastElection() {
+    List<Clue> lastElectionEvidence() {
         return ObservedMember.lastAsEvidence(
                 findLines(ELECTED).sorted(Comparator.comparing(LogLine::at)).toList());
     }
@@ -112,8 +112,8 @@ record ElectionHistory(ClusterState seen) {
     static List<Cure> adviseLeaderMove(ObservedMember slow) {
         return slow.others().stream()
                 .filter(other -> slow.isLeader() && slow.isAnswering() && other.isServing())
-                .filter(other -> !SlowDiskDetector.isAffected(other) && !CpuStarvationDetector.isAffected(other))
-                .min(Comparator.comparing(other -> other.allTimes(Metric.WAL_FSYNC)
+                .filter(other -> !SlowDiskDetector.hasSlowDisk(other) && !CpuStarvationDetector.isStarved(other))
+                .min(Comparator.comparing(other -> other.latenciesSinceStart(Metric.WAL_FSYNC)
                         .map(Histogram::mostExceed)
                         .orElse(SPAN)))
                 .<Cure>map(other -> new Cure.Command(

@@ -40,12 +40,12 @@ public final class FlappingLeaderDetector implements Detector {
                 || (!goesOn && members.stream().anyMatch(member -> member.unit().isPresent() && !member.isRunning()))
                 || members.stream()
                         .anyMatch(member ->
-                                SlowDiskDetector.isAffected(member) || CpuStarvationDetector.isAffected(member))
+                                SlowDiskDetector.hasSlowDisk(member) || CpuStarvationDetector.isStarved(member))
                 || new SlowNetworkDetector().in(seen).stream().anyMatch(Finding::matters)) {
             return List.of();
         }
-        var last = electionHistory.lastElection();
-        var calm = electionHistory.isCalm();
+        var last = electionHistory.lastElectionEvidence();
+        var calm = electionHistory.isLeaderStable();
         var old = seen.answered().stream()
                 .anyMatch(view -> !view.status().version().isAtLeast(3, 5, 0));
         var preVote = old ? " Also set --pre-vote, so that a member that was cut off cannot depose the leader." : "";

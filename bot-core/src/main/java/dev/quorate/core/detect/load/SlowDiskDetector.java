@@ -49,19 +49,19 @@ public final class SlowDiskDetector implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
-                .filter(SlowDiskDetector::isAffected)
+                .filter(SlowDiskDetector::hasSlowDisk)
                 .map(SlowDiskDetector::toFinding)
                 .toList();
     }
 
-    static boolean isAffected(ObservedMember member) {
+    static boolean hasSlowDisk(ObservedMember member) {
         return member.isRunning() && !findEvidence(member).isEmpty();
     }
 
     private static Finding toFinding(ObservedMember member) {
         var seen = member.seen();
         var slow = ObservedMember.all(seen).stream()
-                .filter(SlowDiskDetector::isAffected)
+                .filter(SlowDiskDetector::hasSlowDisk)
                 .count();
         var most = 2 * slow >= seen.endpoints().size();
         var ease = new Cure.ByHand("Until then, elections get rarer if you raise "
@@ -88,7 +88,7 @@ public final class SlowDiskDetector implements Detector {
         if (member.isServing()
                 && member.searchLog(STALLED, JUST_NOW).isEmpty()
                 && findEvidence(member, List.of()).isEmpty()
-                && new ElectionHistory(member.seen()).isCalm()) {
+                && new ElectionHistory(member.seen()).isLeaderStable()) {
             return Severity.NOTE;
         }
         return member.health() instanceof ClusterHealth.Clear ? Severity.WARNING : Severity.CRITICAL;
@@ -116,10 +116,10 @@ public final class SlowDiskDetector implements Detector {
             return Optional.of(lines.size() + " fsyncs took over 1 s in the last " + ObservedMember.LATELY.toMinutes()
                     + " minutes.");
         }
-        var stalledNow = member.recentTimes(Metric.WAL_FSYNC)
+        var stalledNow = member.recentLatencies(Metric.WAL_FSYNC)
                 .filter(times -> times.slowerThan(STALL) > 0)
                 .isPresent();
-        return member.allTimes(Metric.WAL_FSYNC)
+        return member.latenciesSinceStart(Metric.WAL_FSYNC)
                 .filter(all -> all.slowerThan(STALL) >= REPEATED
                         && (stalledNow || (!member.isServing() && 100 * all.slowerThan(STALL) >= all.count())))
                 .map(all -> Formats.thousands(all.slowerThan(STALL)) + " of " + Formats.thousands(all.count())
@@ -127,8 +127,8 @@ public final class SlowDiskDetector implements Detector {
     }
 
     private static Optional<String> describeSlowSyncs(ObservedMember member, Metric metric, String what) {
-        var recent = recentTimes(member, metric);
-        var times = recent.or(() -> member.allTimes(metric).filter(all -> all.count() >= 4 * ENOUGH_SYNCS));
+        var recent = recentLatencies(member, metric);
+        var times = recent.or(() -> member.latenciesSinceStart(metric).filter(all -> all.count() >= 4 * ENOUGH_SYNCS));
         if (times.isEmpty()) {
             return Optional.empty();
         }
@@ -140,7 +140,7 @@ public final class SlowDiskDetector implements Detector {
             return Optional.of(text);
         }
         var others = member.others().stream()
-                .flatMap(other -> recentTimes(other, metric).stream())
+                .flatMap(other -> recentLatencies(other, metric).stream())
                 .toList();
         var standsOut = recent.isPresent()
                 && metric == Metric.WAL_FSYNC
@@ -152,7 +152,7 @@ public final class SlowDiskDetector implements Detector {
         return standsOut ? Optional.of(text + " The other members are many times faster.") : Optional.empty();
     }
 
-    private static Optional<Histogram> recentTimes(ObservedMember member, Metric metric) {
-        return member.recentTimes(metric).filter(times -> times.count() >= ENOUGH_SYNCS);
+    private static Optional<Histogram> recentLatencies(ObservedMember member, Metric metric) {
+        return member.recentLatencies(metric).filter(times -> times.count() >= ENOUGH_SYNCS);
     }
 }

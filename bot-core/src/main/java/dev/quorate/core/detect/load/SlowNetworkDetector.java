@@ -58,8 +58,8 @@ public final class SlowNetworkDetector implements Detector {
         // A member that stalls answers its peers late too.
         var members = ObservedMember.all(seen).stream()
                 .filter(member -> member.isAnswering()
-                        && !SlowDiskDetector.isAffected(member)
-                        && !CpuStarvationDetector.isAffected(member))
+                        && !SlowDiskDetector.hasSlowDisk(member)
+                        && !CpuStarvationDetector.isStarved(member))
                 .toList();
         var links = new ArrayList<SlowLink>();
         for (var at = 0; at < members.size(); at++) {
@@ -70,7 +70,8 @@ public final class SlowNetworkDetector implements Detector {
                         .map(evidence -> new SlowLink(one, other, evidence, false))
                         .or(() -> findSlowRoundTrips(one, other)
                                 .or(() -> findSlowRoundTrips(other, one))
-                                .map(evidence -> new SlowLink(one, other, evidence, isQuick(one) && isQuick(other))))
+                                .map(evidence ->
+                                        new SlowLink(one, other, evidence, hasQuickReads(one) && hasQuickReads(other))))
                         .ifPresent(links::add);
             }
         }
@@ -112,7 +113,7 @@ public final class SlowNetworkDetector implements Detector {
 
     /// etcd reports a moving average, which one probe that hung in an outage keeps high for minutes. A read through
     /// the quorum takes a round trip to the leader now.
-    private static boolean isQuick(ObservedMember member) {
+    private static boolean hasQuickReads(ObservedMember member) {
         var took = member.view().evidence().took();
         return member.isServing() && took.multipliedBy(ROUND_TRIPS_PER_TIMEOUT).compareTo(electionTimeout(member)) < 0;
     }

@@ -45,13 +45,14 @@ public final class LeftoverMemberDetector implements Detector {
         }
         return clear.voters().stream()
                 .filter(member -> member.started() && AbsentHostCures.isGone(member, clear, seen))
-                .map(member -> detectSuccessor(member, clear, seen).or(() -> detectCleanedHost(member, clear, seen)))
+                .map(member ->
+                        detectReplacedMember(member, clear, seen).or(() -> detectCleanedHost(member, clear, seen)))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
     /// Several members may share a host, so only the same client URL shows that one has taken the other's place.
-    private static Optional<Finding> detectSuccessor(Member member, ClusterHealth.Clear clear, ClusterState seen) {
+    private static Optional<Finding> detectReplacedMember(Member member, ClusterHealth.Clear clear, ClusterState seen) {
         var ownUrls = member.clientUrls().stream()
                 .filter(url -> url.host().equals(member.where()))
                 .toList();
@@ -68,7 +69,7 @@ public final class LeftoverMemberDetector implements Detector {
     private static Optional<Finding> detectCleanedHost(Member member, ClusterHealth.Clear clear, ClusterState seen) {
         var at = new Address(member.where());
         var units = seen.hosts().stream().flatMap(host -> host.unit().stream()).toList();
-        if (!isCleaned(at, seen) || units.isEmpty()) {
+        if (!isEtcdRemoved(at, seen) || units.isEmpty()) {
             return Optional.empty();
         }
         var remove = BotCommand.remove(at);
@@ -93,7 +94,7 @@ public final class LeftoverMemberDetector implements Detector {
     }
 
     /// Whether the host has no etcd and, as far as its files were listed, neither a manifest nor a log.
-    public static boolean isCleaned(Address host, ClusterState seen) {
+    public static boolean isEtcdRemoved(Address host, ClusterState seen) {
         var files = seen.exam().of(host).map(HostExam::files);
         return seen.facts(host).map(HostView.Facts::owner).orElse(null) instanceof HostView.Nobody
                 && files.isPresent()

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.detect.data.RefoundedCluster;
+import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -63,12 +63,12 @@ public final class UnstartedMemberDetector implements Detector {
                         && !member.started()
                         && seen.answeringAs(member.id()).isEmpty()
                         && !hasOwnWal(member, seen)
-                        && !RefoundedCluster.wasNotAdded(member, seen));
+                        && !RebootstrappedCluster.isUnstartedFounder(member, seen));
     }
 
     private static Finding findingWithQuorum(Member member, ClusterHealth.Clear clear, ClusterState seen) {
         var at = new Address(member.where());
-        var words = hasClientPort(member, seen)
+        var words = peerUrlUsesClientPort(member, seen)
                 ? "Remove the entry. It has no data:"
                 : "If nobody is starting it right now, remove the entry. It has no data:";
         var finding = toFinding(UNSTARTED, member, seen)
@@ -103,7 +103,9 @@ public final class UnstartedMemberDetector implements Detector {
                     var finding = toFinding(isCause ? COSTS_QUORUM : UNSTARTED, member, seen)
                             .meaning("It counts for the quorum, so " + (voters / 2 + 1) + " of " + voters
                                     + " voters are needed. Without a quorum it cannot be removed.");
-                    var mildest = hasClientPort(member, seen) ? finding : finding.curedBy(adviseStart(member, listed));
+                    var mildest = peerUrlUsesClientPort(member, seen)
+                            ? finding
+                            : finding.curedBy(adviseStart(member, listed));
                     return isCause && isHopeless ? mildest.curedBy(adviseRecovery(up)) : mildest;
                 })
                 .toList();
@@ -136,12 +138,12 @@ public final class UnstartedMemberDetector implements Detector {
 
     private static Finding toFinding(Code code, Member member, ClusterState seen) {
         var url = member.peerUrls().getFirst();
-        var hint = hasClientPort(member, seen) ? " Its peer URL has the client port, " + url.port() + "." : "";
+        var hint = peerUrlUsesClientPort(member, seen) ? " Its peer URL has the client port, " + url.port() + "." : "";
         return code.on(url.address(), "A member was added at " + member.where() + " and has never started." + hint)
                 .shownBy(Clue.read(seen.at(), "The member list has " + member.id() + " at " + url + " as unstarted."));
     }
 
-    private static boolean hasClientPort(Member member, ClusterState seen) {
+    private static boolean peerUrlUsesClientPort(Member member, ClusterState seen) {
         return seen.endpoints().stream()
                 .anyMatch(view ->
                         view.endpoint().port() == member.peerUrls().getFirst().port());

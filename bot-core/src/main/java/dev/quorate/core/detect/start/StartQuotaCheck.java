@@ -108,13 +108,13 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
         return seen.addresses().stream()
                 .filter(other ->
                         !other.equals(host.address()) && !start.givenUp().contains(other))
-                .filter(other -> !needsAnswer || findAnswer(other).isPresent())
+                .filter(other -> !needsAnswer || findAnsweringEndpoint(other).isPresent())
                 .flatMap(source -> databaseOn(source, start).stream())
                 .max(Comparator.comparingLong(Database::bytes));
     }
 
     private Optional<Database> databaseOn(Address source, StartRequest start) {
-        return findAnswer(source)
+        return findAnsweringEndpoint(source)
                 .map(view -> view.status().dbBytes())
                 .or(() -> storedDatabase(source).map(DatabaseEnd::bytes))
                 .map(bytes -> new Database(bytes, findAlarms(start)));
@@ -126,7 +126,7 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
         var seen = host.seen();
         var furthest = Copy.furthestFirst(seen.addresses(), other -> Copy.on(other, seen))
                 .getFirst();
-        var isAsFull = findAnswer(furthest)
+        var isAsFull = findAnsweringEndpoint(furthest)
                 .filter(view -> view.status().dbBytes() >= quotaAtStart(start).bytes())
                 .isPresent();
         return host.quorum()
@@ -141,7 +141,7 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
         return host.seen().data(source).flatMap(DataDirectory::database);
     }
 
-    private Optional<EndpointView.Answered> findAnswer(Address source) {
+    private Optional<EndpointView.Answered> findAnsweringEndpoint(Address source) {
         return host.seen().answered().stream()
                 .filter(view -> view.endpoint().address().equals(source)
                         && view.status().version().generation() == Generation.V3)

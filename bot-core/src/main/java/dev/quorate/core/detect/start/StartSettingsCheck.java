@@ -42,7 +42,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
         return checkConfigFile()
                 .or(this::checkRemovedFlags)
                 .or(this::checkDuplicates)
-                .or(this::checkLateSettings);
+                .or(this::checkLateParsedSettings);
     }
 
     private Optional<Lack> checkEnabled() {
@@ -110,7 +110,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     }
 
     /// etcd reads these two only after it has opened its data, and the preflight check does not get that far.
-    private Optional<Lack> checkLateSettings() {
+    private Optional<Lack> checkLateParsedSettings() {
         var retentionForm = "write a number or a time such as 24h";
         var cipherForm = "write the names that begin with TLS_, without spaces,";
         return checkFormat("ETCD_AUTO_COMPACTION_RETENTION", SettingValues::isRetention, retentionForm)

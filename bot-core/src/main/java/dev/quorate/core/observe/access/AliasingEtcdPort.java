@@ -43,8 +43,8 @@ public record AliasingEtcdPort(EtcdPort etcd, HostNames names) implements EtcdPo
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return etcd.hash(names.urlToDial(endpoint), revision, deadline);
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
+        return etcd.readHash(names.urlToDial(endpoint), revision, deadline);
     }
 
     @Override
@@ -83,7 +83,7 @@ public record AliasingEtcdPort(EtcdPort etcd, HostNames names) implements EtcdPo
     }
 
     @Override
-    public List<Snapshot> snapshots() {
-        return etcd.snapshots();
+    public List<Snapshot> listSnapshots() {
+        return etcd.listSnapshots();
     }
 }

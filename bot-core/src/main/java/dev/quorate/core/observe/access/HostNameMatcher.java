@@ -74,11 +74,11 @@ public record HostNameMatcher(
         return host.equals(name)
                 || configured.hosts().stream()
                         .filter(other -> name.equals(rivals.getOrDefault(other, other)))
-                        .allMatch(other -> isOneMachine(host, other));
+                        .allMatch(other -> isSameMachine(host, other));
     }
 
     /// Clones share a machine id, and containers a boot id.
-    private boolean isOneMachine(Address host, Address other) {
+    private boolean isSameMachine(Address host, Address other) {
         if (hostFacts(host).isPresent() && hostFacts(other).isPresent()) {
             return MachineIdentity.of(hostFacts(host).get())
                     .equals(MachineIdentity.of(hostFacts(other).get()));
@@ -157,7 +157,7 @@ public record HostNameMatcher(
     /// A machine that is configured twice goes by the name that it has been given, or else by its first.
     private Stream<Address> matchByMachine(Address host, Map<Address, Address> names) {
         var same = configured.hosts().stream()
-                .filter(other -> isOneMachine(host, other))
+                .filter(other -> isSameMachine(host, other))
                 .toList();
         return same.size() < 2
                 ? Stream.empty()

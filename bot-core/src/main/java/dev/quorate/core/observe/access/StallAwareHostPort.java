@@ -46,13 +46,13 @@ public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPor
     }
 
     @Override
-    public WalResult readLog(Address host, String dataDirectory, Duration deadline) {
-        return readWithDeadline(deadline, within -> hosts.readLog(host, dataDirectory, within));
+    public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
+        return readWithDeadline(deadline, within -> hosts.readWal(host, dataDirectory, within));
     }
 
     @Override
-    public WalResult readLogInUse(Address host, String dataDirectory, Duration deadline) {
-        return readWithDeadline(deadline, within -> hosts.readLogInUse(host, dataDirectory, within));
+    public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
+        return readWithDeadline(deadline, within -> hosts.readWalInUse(host, dataDirectory, within));
     }
 
     private WalResult readWithDeadline(Duration deadline, Function<Duration, WalResult> read) {
@@ -67,12 +67,12 @@ public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPor
     }
 
     @Override
-    public CallOutcome act(Action.OnHost action, Duration deadline) {
-        return hosts.act(action, deadline);
+    public CallOutcome execute(Action.OnHost action, Duration deadline) {
+        return hosts.execute(action, deadline);
     }
 
     @Override
-    public ActionResult actAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return hosts.actAndObserve(action, focus, deadline);
+    public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return hosts.executeAndObserve(action, focus, deadline);
     }
 }

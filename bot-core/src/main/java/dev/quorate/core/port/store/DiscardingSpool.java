@@ -26,7 +26,7 @@ final class DiscardingSpool implements HostOutputSpool {
         }
 
         @Override
-        public Slice cutSlice() {
+        public Slice takeSlice() {
             var slice = new Slice("", 0, 0, 0, left, "");
             left = 0;
             return slice;

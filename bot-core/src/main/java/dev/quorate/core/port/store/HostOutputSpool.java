@@ -23,7 +23,7 @@ public interface HostOutputSpool {
         void add(String line);
 
         /// Returns the slice of lines added since the last cut. It can be read once this returns.
-        Slice cutSlice();
+        Slice takeSlice();
 
         @Override
         void close();

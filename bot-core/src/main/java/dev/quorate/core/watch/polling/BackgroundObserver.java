@@ -126,7 +126,7 @@ public final class BackgroundObserver {
 
     private ClusterState observeWithHosts(PollResult poll) throws InterruptedException {
         var focus = poll.hasQuorumRead() ? poll.planned().focus() : List.<HostFocus>of();
-        var purpose = new Purpose.Answer(focus, around.remembering());
+        var purpose = new Purpose.ForAnswer(focus, around.remembering());
         var seen =
                 new Observer(around.clock()).observe(cluster, purpose, Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
         var polled = poll.seen().exam();

@@ -42,7 +42,7 @@ public final class ClusterHistory {
     /// Tells which endpoint is dialed, because the name that an observation has for it may change.
     private final UnaryOperator<Url> dialed;
 
-    private final Map<Url, MemberSeries> tracks = new HashMap<>();
+    private final Map<Url, MemberSeries> byEndpoint = new HashMap<>();
     /// What the last bot had of the endpoints that this one has not observed yet.
     private final Map<String, HistoryRows.Member> restored = new HashMap<>();
 
@@ -80,7 +80,7 @@ public final class ClusterHistory {
 
     public synchronized Past past() {
         var members = new HashMap<Address, Past.Course>();
-        tracks.values().forEach(series -> members.put(series.host, series.toCourse()));
+        byEndpoint.values().forEach(series -> members.put(series.host, series.toCourse()));
         return new Past(members, events, deletion);
     }
 
@@ -90,7 +90,7 @@ public final class ClusterHistory {
 
     synchronized HistoryRows toRows() {
         var members = new HashMap<>(restored);
-        tracks.forEach((endpoint, series) -> members.put(
+        byEndpoint.forEach((endpoint, series) -> members.put(
                 endpoint.toString(),
                 new HistoryRows.Member(series.toCourse(), Duration.ofSeconds(series.secondsBetweenSizes))));
         return new HistoryRows(members, List.copyOf(events), leader, alarms, lostQuorum, deletion);
@@ -123,7 +123,7 @@ public final class ClusterHistory {
                 .toList();
     }
 
-    private MemberSeries newTrack(Url endpoint, Address host) {
+    private MemberSeries newSeries(Url endpoint, Address host) {
         var series = new MemberSeries(host);
         Optional.ofNullable(restored.get(endpoint.toString())).ifPresent(member -> {
             series.recent.addAll(member.course().recent());
@@ -138,10 +138,11 @@ public final class ClusterHistory {
         var asked = seen.endpoints().stream()
                 .map(view -> dialed.apply(view.endpoint()))
                 .toList();
-        tracks.keySet().retainAll(asked);
+        byEndpoint.keySet().retainAll(asked);
         for (var view : seen.endpoints()) {
             var host = view.endpoint().address();
-            var series = tracks.computeIfAbsent(dialed.apply(view.endpoint()), endpoint -> newTrack(endpoint, host));
+            var series =
+                    byEndpoint.computeIfAbsent(dialed.apply(view.endpoint()), endpoint -> newSeries(endpoint, host));
             series.host = host;
             if (sampled) {
                 seen.exam().of(view.endpoint()).ifPresent(vitals -> addMetrics(series, vitals, seen.at()));

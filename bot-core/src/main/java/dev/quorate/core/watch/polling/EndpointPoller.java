@@ -115,7 +115,7 @@ public final class EndpointPoller {
         var signs = changeSignature(polled, runs);
         var now = around.clock().elapsed();
         // Only some observations are stored, so the stored revision may be lower than both.
-        var higher = revisions.findHigher(polled).map(this::withPast);
+        var higher = revisions.findStateBeforeDrop(polled).map(this::withPast);
         var changed = higher.isPresent()
                 || last.filter(before -> !before.signs().equals(signs)).isPresent();
         if (fresh || changed) {
@@ -149,7 +149,7 @@ public final class EndpointPoller {
     private PollResult evaluateAnew(
             ClusterState polled, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled)
             throws InterruptedException {
-        var snapshots = cluster.etcd().snapshots();
+        var snapshots = cluster.etcd().listSnapshots();
         var read = new ClusterState(polled.name(), polled.at(), polled.endpoints(), List.of(), snapshots)
                 .with(around.schedules().apply(polled.name()))
                 .with(new Examination(Map.of(), vitals, runs));

@@ -36,7 +36,7 @@ record LowLoadReader(HostNames names, EtcdReader etcd, HostReader hosts, RecentT
         }
 
         @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        public DataHash readHash(Url endpoint, long revision, Duration deadline) {
             return new DataHash.Unable("writes wait while a member hashes its data");
         }
 
@@ -46,8 +46,8 @@ record LowLoadReader(HostNames names, EtcdReader etcd, HostReader hosts, RecentT
         }
 
         @Override
-        public List<Snapshot> snapshots() {
-            return brief ? List.of() : etcd.snapshots();
+        public List<Snapshot> listSnapshots() {
+            return brief ? List.of() : etcd.listSnapshots();
         }
     }
 }

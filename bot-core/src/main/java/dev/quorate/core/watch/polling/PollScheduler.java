@@ -175,7 +175,7 @@ public final class PollScheduler {
                 pressing.add(ended);
             }
             Thread.startVirtualThread(() -> {
-                awaitTurnsEnd(ended);
+                awaitEndOfTurn(ended);
                 turn.complete(true);
             });
             return work.run();
@@ -244,7 +244,7 @@ public final class PollScheduler {
         }
     }
 
-    private void awaitTurnsEnd(CountDownLatch ended) {
+    private void awaitEndOfTurn(CountDownLatch ended) {
         var left = TURN;
         for (var count = 0; count < MOST_TURNS && left.isPositive() && ended.getCount() > 0; count++) {
             var within = Collections.min(List.of(left, TURN));

@@ -19,7 +19,7 @@ final class RevisionDropTracker {
     private Optional<Instant> fell = Optional.empty();
 
     /// Returns the last observation with a quorum, if the cluster has less now.
-    Optional<ClusterState> findHigher(ClusterState now) {
+    Optional<ClusterState> findStateBeforeDrop(ClusterState now) {
         return last.filter(then -> now.health() instanceof ClusterHealth.Clear clear
                         && clear.id().equals(then.health().id())
                         && clear.revision() < then.health().revision())
@@ -37,7 +37,7 @@ final class RevisionDropTracker {
                 && last.filter(LastWithQuorum::hadGivenUpWrites).isEmpty();
         if (lost.isEmpty() || isAnnounced) {
             fell = Optional.empty();
-        } else if (findHigher(seen).isPresent()) {
+        } else if (findStateBeforeDrop(seen).isPresent()) {
             fell = Optional.of(seen.at());
         }
         last = Optional.of(new LastWithQuorum(seen, clear, planned.lostWrites()));

@@ -43,9 +43,10 @@ final class ClientUrlDetectorTest {
             assertThat(Ward.lines(finding)).endsWith("restart member 10.0.1.2");
         });
         assertThat(isHealthy()).isFalse();
-        assertThat(BlockingFindings.findForRestart(Scene.address(2), ward.seen()))
+        assertThat(BlockingFindings.findRestartBlocker(Scene.address(2), ward.seen()))
                 .isEmpty();
-        assertThat(BlockingFindings.findOnHost(Scene.address(2), ward.seen())).isEmpty();
+        assertThat(BlockingFindings.findHostBlocker(Scene.address(2), ward.seen()))
+                .isEmpty();
         assertThat(new Target("10.0.1.3").in(ward.scene.clear(), Map.of())).isInstanceOf(Target.One.class);
     }
 

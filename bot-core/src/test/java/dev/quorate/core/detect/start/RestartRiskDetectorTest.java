@@ -30,7 +30,7 @@ final class RestartRiskDetectorTest {
     }
 
     private static String obstacle(ClusterState seen) {
-        return BlockingFindings.findForRestart(HOST, seen)
+        return BlockingFindings.findRestartBlocker(HOST, seen)
                 .map(found -> found.code().id() + ": " + found.summary())
                 .orElse("");
     }

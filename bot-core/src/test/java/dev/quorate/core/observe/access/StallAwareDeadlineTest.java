@@ -152,7 +152,7 @@ final class StallAwareDeadlineTest {
 
         assertThat(preflight.check(
                         clusterPorts, new Observer(machine).observe(clusterPorts, Purpose.DECISION), Optional.empty()))
-                .isEqualTo(new RepairPreflight.TooSlow());
+                .isEqualTo(new RepairPreflight.BotTooSlow());
     }
 
     private Report health() throws InterruptedException {
@@ -162,7 +162,7 @@ final class StallAwareDeadlineTest {
                 new Observer(machine)
                         .observe(
                                 clusterPorts,
-                                new Purpose.Answer(List.of(), UnaryOperator.identity()),
+                                new Purpose.ForAnswer(List.of(), UnaryOperator.identity()),
                                 health.details()),
                 Planner.NONE);
     }

@@ -52,14 +52,14 @@ final class BotConnection implements AutoCloseable {
         this.deadline = System.nanoTime() + options.reconnectTimeout().toNanos();
     }
 
-    static BotConnection open(ClientOptions options, Consumer<Event> events) throws BotUnreachable {
+    static BotConnection open(ClientOptions options, Consumer<Event> events) throws BotUnreachableException {
         try {
             var connection = new BotConnection(options, events, connect(options));
             connection.sendHello();
             connection.listener.start();
             return connection;
         } catch (IOException e) {
-            throw BotUnreachable.at(options.socket(), e);
+            throw BotUnreachableException.at(options.socket(), e);
         }
     }
 

@@ -11,14 +11,14 @@ final class CommandTracker {
     private static final int MOST_OTHERS = 2000;
 
     /// Whether the command is finished.
-    sealed interface Verdict {}
+    sealed interface CommandState {}
 
-    record Unfinished() implements Verdict {}
+    record Unfinished() implements CommandState {}
 
     /// The card shows that the run is over. The closing message is still on its way, or was lost with the bot.
-    record AlmostFinished(int exitCode) implements Verdict {}
+    record AlmostFinished(int exitCode) implements CommandState {}
 
-    record Finished(int exitCode) implements Verdict {}
+    record Finished(int exitCode) implements CommandState {}
 
     private final String thread;
     private final boolean noWait;
@@ -26,15 +26,15 @@ final class CommandTracker {
     private final List<ChatLine> others = new ArrayList<>();
     private boolean isRequester;
     private String voter = "";
-    private Verdict verdict = new Unfinished();
+    private CommandState commandState = new Unfinished();
 
     CommandTracker(String thread, boolean noWait) {
         this.thread = thread;
         this.noWait = noWait;
     }
 
-    Verdict verdict() {
-        return verdict;
+    CommandState verdict() {
+        return commandState;
     }
 
     /// Checks whether there is a run, which continues even if the connection breaks.
@@ -75,7 +75,7 @@ final class CommandTracker {
     }
 
     private void updateVerdict(ChatLine line) {
-        if (verdict instanceof Finished) {
+        if (commandState instanceof Finished) {
             return;
         }
         switch (line.kind()) {
@@ -86,14 +86,14 @@ final class CommandTracker {
             case "card" -> onCard(line);
             case "vote" -> onVote(line);
             case "run" -> onRun(line);
-            default -> verdict = verdict instanceof AlmostFinished ? verdict : new Unfinished();
+            default -> commandState = commandState instanceof AlmostFinished ? commandState : new Unfinished();
         }
     }
 
     /// An answer finishes a question. During a run it is just one line of many.
     private void onAnswer(ChatLine line, int exitCode) {
         if (isOwn(line) && !hasRun() && !line.flag("more")) {
-            verdict = new Finished(exitCode);
+            commandState = new Finished(exitCode);
         }
     }
 
@@ -105,7 +105,7 @@ final class CommandTracker {
         }
         isRequester = isRequester || isOwn(line);
         if (noWait && isOwn(line)) {
-            verdict = new Finished(ChatExitCode.GOOD);
+            commandState = new Finished(ChatExitCode.GOOD);
         } else {
             onCard(line);
         }
@@ -115,9 +115,9 @@ final class CommandTracker {
     private void onCard(ChatLine line) {
         var exitCode = line.exitCode();
         if (exitCode.isPresent()) {
-            verdict = new AlmostFinished(exitCode.get());
+            commandState = new AlmostFinished(exitCode.get());
         } else if (line.state().equals("waiting") && line.awaitsOtherApprovers(voter)) {
-            verdict = new Finished(ChatExitCode.GOOD);
+            commandState = new Finished(ChatExitCode.GOOD);
         }
     }
 
@@ -127,9 +127,9 @@ final class CommandTracker {
             return;
         }
         if (!line.flag("counted")) {
-            verdict = new Finished(ChatExitCode.BAD);
+            commandState = new Finished(ChatExitCode.BAD);
         } else if (noWait) {
-            verdict = new Finished(ChatExitCode.GOOD);
+            commandState = new Finished(ChatExitCode.GOOD);
         } else {
             voter = line.text("person");
         }
@@ -139,11 +139,11 @@ final class CommandTracker {
     private void onRun(ChatLine line) {
         var exitCode = line.exitCode();
         if (exitCode.isPresent()) {
-            verdict = new Finished(exitCode.get());
+            commandState = new Finished(exitCode.get());
         } else if (noWait && isOwn(line)) {
-            verdict = new Finished(ChatExitCode.GOOD);
+            commandState = new Finished(ChatExitCode.GOOD);
         } else {
-            verdict = new Unfinished();
+            commandState = new Unfinished();
         }
     }
 }

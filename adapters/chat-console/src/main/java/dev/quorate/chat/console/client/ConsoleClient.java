@@ -23,7 +23,7 @@ public record ConsoleClient(ClientOptions options, InputStream in, PrintStream o
                 return InteractiveSession.runOnTerminal(options);
             }
             return command.get().equals(EACH_LINE) ? runStdinCommands() : runCommand(command.get());
-        } catch (BotUnreachable e) {
+        } catch (BotUnreachableException e) {
             return reportUnreachable(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -54,12 +54,12 @@ public record ConsoleClient(ClientOptions options, InputStream in, PrintStream o
     private int runCommand(String command) throws InterruptedException {
         try {
             return new ScriptSession(options, command, out, err).run();
-        } catch (BotUnreachable e) {
+        } catch (BotUnreachableException e) {
             return reportUnreachable(e);
         }
     }
 
-    private int reportUnreachable(BotUnreachable why) {
+    private int reportUnreachable(BotUnreachableException why) {
         err.println("quorate: " + why.getMessage());
         return ChatExitCode.USAGE;
     }

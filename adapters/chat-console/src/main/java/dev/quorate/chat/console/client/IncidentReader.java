@@ -27,7 +27,7 @@ public record IncidentReader(ClientOptions options, PrintStream out) {
             var line = Optional.ofNullable(found.poll(within.toMillis(), TimeUnit.MILLISECONDS));
             line.ifPresent(printer::print);
             return line.isPresent();
-        } catch (BotUnreachable _) {
+        } catch (BotUnreachableException _) {
             return false;
         }
     }

@@ -32,7 +32,7 @@ final class InteractiveSession {
                 new TranscriptFormatter(new LineColors(options.color() && prompt.isAnsiTerminal()), options.journal());
     }
 
-    static int runOnTerminal(ClientOptions options) throws BotUnreachable {
+    static int runOnTerminal(ClientOptions options) throws BotUnreachableException {
         try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
             return new InteractiveSession(options, terminal, COMPLETION_TIMEOUT).run();
         } catch (IOException e) {
@@ -40,7 +40,7 @@ final class InteractiveSession {
         }
     }
 
-    int run() throws BotUnreachable {
+    int run() throws BotUnreachableException {
         try (var connection = BotConnection.open(options, this::onEvent)) {
             prompt.completeWith(connection::requestCompletion);
             Thread.ofVirtual().name("console-seconds").start(this::updateStatusLoop);

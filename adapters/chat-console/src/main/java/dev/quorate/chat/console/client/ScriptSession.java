@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends one command, prints the lines that result from it, and returns the exit code when it is finished.
 final class ScriptSession {
-    private static final Duration FOR_THE_LAST_SENTENCE = Duration.ofSeconds(2);
+    private static final Duration CLOSING_LINE_WAIT = Duration.ofSeconds(2);
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final int MOST_UNREAD = 20_000;
 
@@ -22,7 +22,7 @@ final class ScriptSession {
     private boolean said;
     private long boot;
     private long until;
-    private int onTime = ChatExitCode.TIME;
+    private int timeoutExitCode = ChatExitCode.TIME;
 
     ScriptSession(ClientOptions options, String command, PrintStream out, PrintStream err) {
         this.options = options;
@@ -33,7 +33,7 @@ final class ScriptSession {
                 System.nanoTime() + options.timeout().map(Duration::toNanos).orElse(Long.MAX_VALUE / 2);
     }
 
-    int run() throws BotUnreachable, InterruptedException {
+    int run() throws BotUnreachableException, InterruptedException {
         try (var connection = BotConnection.open(options, this::enqueue)) {
             while (true) {
                 var left = until - System.nanoTime();
@@ -104,8 +104,8 @@ final class ScriptSession {
             case CommandTracker.Unfinished _ -> null;
             case CommandTracker.Finished(var code) -> code;
             case CommandTracker.AlmostFinished(var code) -> {
-                until = Math.min(until, System.nanoTime() + FOR_THE_LAST_SENTENCE.toNanos());
-                onTime = code;
+                until = Math.min(until, System.nanoTime() + CLOSING_LINE_WAIT.toNanos());
+                timeoutExitCode = code;
                 yield null;
             }
         };
@@ -138,9 +138,9 @@ final class ScriptSession {
     }
 
     private int onTimeout() {
-        return onTime == ChatExitCode.TIME
-                ? exitWith(onTime, "the time is up; what was begun goes on without you, ask `status`")
-                : onTime;
+        return timeoutExitCode == ChatExitCode.TIME
+                ? exitWith(timeoutExitCode, "the time is up; what was begun goes on without you, ask `status`")
+                : timeoutExitCode;
     }
 
     private int exitWith(int code, String why) {

@@ -65,7 +65,7 @@ final class CommandTrackerTest {
         assertThat(voted.verdict()).isEqualTo(new CommandTracker.Unfinished());
     }
 
-    private static CommandTracker.Verdict expected(RunState state) {
+    private static CommandTracker.CommandState expected(RunState state) {
         return switch (state) {
             case WAITING, RUNNING, PAUSED -> new CommandTracker.Unfinished();
             case DONE -> new CommandTracker.Finished(0);

@@ -2,9 +2,9 @@ package dev.quorate.chat.console.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleFixture;
 import dev.quorate.chat.console.ConsoleProtocol;
+import dev.quorate.chat.console.ListenException;
 import dev.quorate.chat.console.Samples;
 import dev.quorate.chat.console.SocketPeer;
 import dev.quorate.core.notice.Notice;
@@ -117,7 +117,7 @@ final class ConsoleClientTest {
         }
     }
 
-    private ConsoleFixture halting() throws CannotListen {
+    private ConsoleFixture halting() throws ListenException {
         return lodge().on(
                         "retry",
                         new Notice.Abridged(Samples.step(1, Notice.StepState.STARTED), ""),
@@ -134,10 +134,10 @@ final class ConsoleClientTest {
         try (var fixture = lodge()) {
             var room = new Place("console:ops", "");
             fixture.on("status", (to, place) -> {
-                to.tell(room, fault);
-                to.tell(place, new Notice.Answered("Nothing is open in this room."));
+                to.showNotice(room, fault);
+                to.showNotice(place, new Notice.Answered("Nothing is open in this room."));
             });
-            fixture.chat.tell(room, fault);
+            fixture.chat.showNotice(room, fault);
             assertThat(said("status")).isEqualTo(0);
             assertThat(out()).endsWith("Nothing is open in this room.\n").doesNotContain("cannot be written");
         }
@@ -171,13 +171,13 @@ final class ConsoleClientTest {
     void a_run_that_was_asked_for_in_another_chat_is_approved_and_followed_to_its_end() throws Exception {
         try (var fixture = lodge()) {
             var room = new Place("console:ops", "");
-            fixture.chat.tell(room, Samples.card(RunState.WAITING));
+            fixture.chat.showNotice(room, Samples.card(RunState.WAITING));
             fixture.on("approve " + Samples.PLAN, (to, place) -> {
-                to.tell(room, Samples.voted("bob", true));
-                to.tell(room, Samples.card(RunState.RUNNING, "bob"));
-                to.tell(place, Samples.voted("bob", true));
-                to.tell(room, Samples.step(1, Notice.StepState.VERIFIED));
-                to.tell(room, Samples.changed(RunState.DONE));
+                to.showNotice(room, Samples.voted("bob", true));
+                to.showNotice(room, Samples.card(RunState.RUNNING, "bob"));
+                to.showNotice(place, Samples.voted("bob", true));
+                to.showNotice(room, Samples.step(1, Notice.StepState.VERIFIED));
+                to.showNotice(room, Samples.changed(RunState.DONE));
             });
             assertThat(said("approve " + Samples.PLAN)).isEqualTo(0);
             assertThat(out())
@@ -303,7 +303,7 @@ final class ConsoleClientTest {
         return directory.resolve("chat.sock");
     }
 
-    private ConsoleFixture lodge() throws CannotListen {
+    private ConsoleFixture lodge() throws ListenException {
         return ConsoleFixture.at(socket());
     }
 

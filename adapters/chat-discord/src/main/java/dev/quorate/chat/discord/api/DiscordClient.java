@@ -76,7 +76,7 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
 
     private static boolean isGone(RestReply reply) {
         return reply instanceof RestReply.Refused refused
-                && refused.hasCode(ErrorCodes.UNKNOWN_CHANNEL, ErrorCodes.UNKNOWN_MESSAGE);
+                && refused.hasCode(DiscordErrorCodes.UNKNOWN_CHANNEL, DiscordErrorCodes.UNKNOWN_MESSAGE);
     }
 
     /// Answers the person's newest interaction in that channel. Without a recent one it posts in public,
@@ -128,8 +128,8 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     private Result<Boolean> postPublicFallback(
             String channel, String user, Optional<String> thread, MessageCreateData message) {
         var name = channel + " " + user + " " + message.toData();
-        var nonce =
-                unsettled.get(name, _ -> HiddenKey.nonceFor(UUID.randomUUID().toString()));
+        var nonce = unsettled.get(
+                name, _ -> HiddenMessageKey.nonceFor(UUID.randomUUID().toString()));
         var body = DiscordPayloads.forPublicFallback(message, nonce);
         var postOutcome = threads.post(channel, thread, where -> postTo(where, body));
         if (!(postOutcome.reply() instanceof RestReply.Unknown)) {
@@ -163,7 +163,7 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     }
 
     @Override
-    public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
+    public Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since) {
         return reader.readSince(channel, thread, since);
     }
 
@@ -182,7 +182,7 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     /// Checks that the messages still exist. An embed does not count, because Discord does not show embeds to
     /// everybody. Earlier versions posted their cards as embeds.
     @Override
-    public Result<Boolean> stillExist(String channel, Optional<String> thread, List<String> ids) {
+    public Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
         for (var id : ids) {
             var at = MessageRef.parse(id);
             var found = rest.call(RestCall.get(MESSAGES + "/{}", at.containingChannel(channel), at.id()), TIMEOUT);

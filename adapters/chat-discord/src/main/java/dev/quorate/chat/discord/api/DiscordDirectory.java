@@ -73,7 +73,9 @@ public final class DiscordDirectory {
     /// Checks the membership. Non-members are cached too, so that they cannot use up the calls that members need.
     private Optional<Refusal> checkMember(String user, String guild) {
         var call = RestCall.get("guilds/{}/members/{}", guild, user);
-        return members.get(guild + "/" + user, _ -> fetch(call, ErrorCodes.UNKNOWN_MEMBER, ErrorCodes.UNKNOWN_USER))
+        return members.get(
+                        guild + "/" + user,
+                        _ -> fetch(call, DiscordErrorCodes.UNKNOWN_MEMBER, DiscordErrorCodes.UNKNOWN_USER))
                 .map(member -> DiscordEligibility.checkMember(member, user, clock.now()))
                 .orElseGet(DiscordEligibility::refuseNonMember);
     }
@@ -88,7 +90,7 @@ public final class DiscordDirectory {
     }
 
     private Optional<JsonNode> fetchChannel(String id) {
-        return fetch(RestCall.get("channels/{}", id), ErrorCodes.UNKNOWN_CHANNEL);
+        return fetch(RestCall.get("channels/{}", id), DiscordErrorCodes.UNKNOWN_CHANNEL);
     }
 
     /// Empty if Discord answers with one of the error codes `notFound`.

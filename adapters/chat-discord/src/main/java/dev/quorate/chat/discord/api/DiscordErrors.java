@@ -45,16 +45,17 @@ final class DiscordErrors {
 
     private static Result.Scope scopeOf(RestReply.Refused refused) {
         return switch (refused.code()) {
-            case ErrorCodes.UNKNOWN_CHANNEL,
-                    ErrorCodes.MISSING_ACCESS,
-                    ErrorCodes.MISSING_PERMISSIONS,
-                    ErrorCodes.CANNOT_MESSAGE_USER -> Result.Scope.CHANNEL;
-            case ErrorCodes.THREAD_LOCKED, ErrorCodes.THREAD_ARCHIVED, ErrorCodes.TOO_MANY_THREADS ->
-                Result.Scope.THREAD;
-            case ErrorCodes.INVALID_FORM,
-                    ErrorCodes.AUTOMOD_MESSAGE,
-                    ErrorCodes.AUTOMOD_TITLE,
-                    ErrorCodes.HARMFUL_LINK -> Result.Scope.MESSAGE;
+            case DiscordErrorCodes.UNKNOWN_CHANNEL,
+                    DiscordErrorCodes.MISSING_ACCESS,
+                    DiscordErrorCodes.MISSING_PERMISSIONS,
+                    DiscordErrorCodes.CANNOT_MESSAGE_USER -> Result.Scope.CHANNEL;
+            case DiscordErrorCodes.THREAD_LOCKED,
+                    DiscordErrorCodes.THREAD_ARCHIVED,
+                    DiscordErrorCodes.TOO_MANY_THREADS -> Result.Scope.THREAD;
+            case DiscordErrorCodes.INVALID_FORM,
+                    DiscordErrorCodes.AUTOMOD_MESSAGE,
+                    DiscordErrorCodes.AUTOMOD_TITLE,
+                    DiscordErrorCodes.HARMFUL_LINK -> Result.Scope.MESSAGE;
             default -> refused.status() == 403 ? Result.Scope.UNCLEAR : Result.Scope.MESSAGE;
         };
     }
@@ -69,21 +70,23 @@ final class DiscordErrors {
                     + " way.";
         }
         return switch (refused.code()) {
-            case ErrorCodes.UNKNOWN_CHANNEL ->
+            case DiscordErrorCodes.UNKNOWN_CHANNEL ->
                 "There is no such channel: check its id in the configuration, or bind another room.";
-            case ErrorCodes.MISSING_ACCESS -> "The bot does not see that channel: give its role View Channel there.";
-            case ErrorCodes.MISSING_PERMISSIONS ->
+            case DiscordErrorCodes.MISSING_ACCESS ->
+                "The bot does not see that channel: give its role View Channel there.";
+            case DiscordErrorCodes.MISSING_PERMISSIONS ->
                 "The bot's role lacks a permission there: `quorate check` says which; docs/start/discord.md has all of"
                         + " them.";
-            case ErrorCodes.CANNOT_MESSAGE_USER -> "That person takes no direct messages from the bot.";
-            case ErrorCodes.UNKNOWN_MESSAGE -> "Somebody deleted the message.";
-            case ErrorCodes.THREAD_LOCKED ->
+            case DiscordErrorCodes.CANNOT_MESSAGE_USER -> "That person takes no direct messages from the bot.";
+            case DiscordErrorCodes.UNKNOWN_MESSAGE -> "Somebody deleted the message.";
+            case DiscordErrorCodes.THREAD_LOCKED ->
                 "Somebody locked the thread: unlock it, or give the bot's role Manage Threads.";
-            case ErrorCodes.TOO_MANY_THREADS -> "The server has as many open threads as Discord lets it: archive some.";
-            case ErrorCodes.TOO_LARGE -> "The file is too large for Discord.";
-            case ErrorCodes.AUTOMOD_MESSAGE, ErrorCodes.AUTOMOD_TITLE, ErrorCodes.HARMFUL_LINK ->
+            case DiscordErrorCodes.TOO_MANY_THREADS ->
+                "The server has as many open threads as Discord lets it: archive some.";
+            case DiscordErrorCodes.TOO_LARGE -> "The file is too large for Discord.";
+            case DiscordErrorCodes.AUTOMOD_MESSAGE, DiscordErrorCodes.AUTOMOD_TITLE, DiscordErrorCodes.HARMFUL_LINK ->
                 "A rule of the server's AutoMod holds it back: exempt the bot's role from that rule.";
-            case ErrorCodes.INVALID_FORM -> "Discord does not take the message as it was laid out.";
+            case DiscordErrorCodes.INVALID_FORM -> "Discord does not take the message as it was laid out.";
             default -> "See the error codes of Discord's developer documentation.";
         };
     }

@@ -83,7 +83,7 @@ final class DiscordHistory {
         var content = DiscordPayloads.readText(message);
         return new ChatClient.OwnMessage(
                 new MessageRef(thread, message.path("id").asText()).toString(),
-                HiddenKey.findKey(content),
+                HiddenMessageKey.findKey(content),
                 message.path("attachments").isEmpty() ? List.of() : List.of(DiscordPayloads.readFileTitle(content)));
     }
 

@@ -32,11 +32,11 @@ final class DiscordPayloads {
         if (message.isUsingComponentsV2()) {
             var last = (ObjectNode)
                     body.withArray("components").findParents("content").getLast();
-            last.put("content", HiddenKey.appendKey(last.path("content").asText(), key));
+            last.put("content", HiddenMessageKey.appendKey(last.path("content").asText(), key));
         } else {
-            body.put("content", HiddenKey.appendKey(message.getContent(), key));
+            body.put("content", HiddenMessageKey.appendKey(message.getContent(), key));
         }
-        return withNonce(body, HiddenKey.nonceFor(channel, String.valueOf(key.entry()), key.part()));
+        return withNonce(body, HiddenMessageKey.nonceFor(channel, String.valueOf(key.entry()), key.part()));
     }
 
     /// Builds an edit. Anything omitted would stay unchanged, buttons too. Every edit uses components, because any
@@ -57,7 +57,7 @@ final class DiscordPayloads {
 
     static ObjectNode forDirectMessage(String channel, MessageCreateData message) {
         var body = toJson(message, List.of());
-        return withNonce(body, HiddenKey.nonceFor(channel, "direct", body.toString()));
+        return withNonce(body, HiddenMessageKey.nonceFor(channel, "direct", body.toString()));
     }
 
     /// Builds the public fallback for a private reply.
@@ -72,12 +72,12 @@ final class DiscordPayloads {
         var body = newObject();
         var number = NUMBER.matcher(title);
         var line = number.find()
-                ? escape(title.substring(0, number.start())) + HiddenKey.hide(number.group())
+                ? escape(title.substring(0, number.start())) + HiddenMessageKey.hide(number.group())
                 : escape(title);
         body.put("content", comment.isEmpty() ? line : line + "\n" + comment);
         body.put("flags", MessageFlag.NOTIFICATIONS_SUPPRESSED.getValue());
         body.set("allowed_mentions", allowedMentions(List.of()));
-        return withNonce(body, HiddenKey.nonceFor(channel, "file", title));
+        return withNonce(body, HiddenMessageKey.nonceFor(channel, "file", title));
     }
 
     /// Returns all readable texts of the message, one below the other.
@@ -91,8 +91,8 @@ final class DiscordPayloads {
     /// Returns the file's title from the content of a message with a file.
     static String readFileTitle(String content) {
         var line = content.lines().findFirst().orElse("");
-        var hidden = HiddenKey.reveal(line);
-        return ESCAPED.matcher(line.replace(HiddenKey.hide(hidden), "")).replaceAll("$1") + hidden;
+        var hidden = HiddenMessageKey.reveal(line);
+        return ESCAPED.matcher(line.replace(HiddenMessageKey.hide(hidden), "")).replaceAll("$1") + hidden;
     }
 
     static ObjectNode newObject() {

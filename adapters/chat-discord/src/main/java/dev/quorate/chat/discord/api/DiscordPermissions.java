@@ -32,7 +32,7 @@ public final class DiscordPermissions {
         return NEEDED;
     }
 
-    public static Map<Permission, String> forThreads() {
+    public static Map<Permission, String> neededForThreads() {
         return FOR_THREADS;
     }
 

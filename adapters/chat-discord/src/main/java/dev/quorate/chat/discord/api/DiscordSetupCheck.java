@@ -27,7 +27,7 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
     /// Holds each server that the bot is in, and the bot's membership there.
     private final Map<String, JsonNode> servers = new HashMap<>();
 
-    private final Map<String, JsonNode> selves = new HashMap<>();
+    private final Map<String, JsonNode> ownMemberships = new HashMap<>();
 
     private DiscordSetupCheck(DiscordRest rest, String apiUrl, Set<String> guilds) {
         this.rest = rest;
@@ -57,7 +57,7 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
         if (us.isEmpty()) {
             return;
         }
-        reportGood("token: we are " + us.get().path("username").asText());
+        reportOk("token: we are " + us.get().path("username").asText());
         checkApplication();
         checkSessionLimit();
         var self = us.get().path("id").asText();
@@ -70,10 +70,10 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
             var endpoint = app.path("interactions_endpoint_url");
             if (endpoint.isTextual()) {
                 var what = "its interactions go to " + endpoint.asText() + ", and no button would reach the bot";
-                reportBad("application: " + what, "empty Interactions Endpoint URL in the developer portal");
+                reportFailure("application: " + what, "empty Interactions Endpoint URL in the developer portal");
             }
             if (app.path("bot_public").asBoolean()) {
-                reportPoor(
+                reportWarning(
                         "application: anybody may add the bot to a server",
                         "turn off Public Bot in the developer portal");
             }
@@ -86,11 +86,11 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
             var limit = gateway.path("session_start_limit");
             var left = limit.path("remaining").asInt();
             if (left < FEW_SESSIONS) {
-                reportPoor(
+                reportWarning(
                         "gateway: only " + left + " of " + limit.path("total").asInt() + " sessions may begin today",
                         "find out what starts the bot so often before you start it again");
             } else {
-                reportGood("gateway: " + left + " sessions may begin today");
+                reportOk("gateway: " + left + " sessions may begin today");
             }
         });
     }
@@ -102,11 +102,11 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
             return;
         }
         servers.put(guild, server.get());
-        selves.put(guild, member.get());
-        reportGood("server " + guild + ": I am in " + server.get().path("name").asText());
+        ownMemberships.put(guild, member.get());
+        reportOk("server " + guild + ": I am in " + server.get().path("name").asText());
         var may = DiscordPermissions.effectivePermissions(server.get(), member.get(), MissingNode.getInstance());
         if (DiscordPermissions.has(may, Permission.ADMINISTRATOR)) {
-            reportPoor(
+            reportWarning(
                     "server " + guild + ": the bot is an administrator",
                     "remove Administrator from its role, so that a stolen token can do less");
         }
@@ -116,31 +116,31 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
         tryCall("room " + channel, RestCall.get("channels/{}", channel))
                 .ifPresent(room -> DiscordEligibility.checkRoom(room, channel, guilds)
                         .ifPresentOrElse(
-                                refusal -> reportBad("room " + channel + ": " + refusal.why(), refusal.instead()),
+                                refusal -> reportFailure("room " + channel + ": " + refusal.why(), refusal.instead()),
                                 () -> checkPermissions(channel, room)));
     }
 
     private void checkPermissions(String channel, JsonNode room) {
         var guild = room.path("guild_id").asText();
         var server = servers.get(guild);
-        var self = selves.get(guild);
+        var self = ownMemberships.get(guild);
         if (server == null || self == null) {
             return;
         }
         var may = DiscordPermissions.effectivePermissions(server, self, room);
         var where = "room " + channel + " (#" + room.path("name").asText() + ")";
         var missing = missingPermissions(may, DiscordPermissions.needed());
-        var threads = missingPermissions(may, DiscordPermissions.forThreads());
+        var threads = missingPermissions(may, DiscordPermissions.neededForThreads());
         if (missing.isEmpty() && threads.isEmpty()) {
-            reportGood(where + ": I have all permissions that I need");
+            reportOk(where + ": I have all permissions that I need");
         }
-        missing.forEach(permission -> reportBad(
+        missing.forEach(permission -> reportFailure(
                 where + ": " + permission.getName() + " is missing, "
                         + DiscordPermissions.needed().get(permission),
                 "give it to the bot's role there"));
         if (!threads.isEmpty()) {
             var what = DiscordPermissions.joinNames(threads) + " is missing, runs will be told in the channel itself";
-            reportPoor(where + ": " + what, "give it to the bot's role there");
+            reportWarning(where + ": " + what, "give it to the bot's role there");
         }
     }
 
@@ -157,19 +157,20 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
                 return Optional.of(body);
             }
             case RestReply.Refused refused ->
-                reportBad(what + ": Discord says " + DiscordErrors.describeError(refused), adviceFor(refused));
-            case RestReply.Later _ -> reportBad(what + ": Discord is rate-limiting the bot", "try again in a minute");
+                reportFailure(what + ": Discord says " + DiscordErrors.describeError(refused), adviceFor(refused));
+            case RestReply.Later _ ->
+                reportFailure(what + ": Discord is rate-limiting the bot", "try again in a minute");
             case RestReply.Unreached _ ->
-                reportBad(what + ": no answer from " + apiUrl, "check the network, or chats.discord.api-url");
+                reportFailure(what + ": no answer from " + apiUrl, "check the network, or chats.discord.api-url");
             case RestReply.Unknown(var why) ->
-                reportBad(what + ": no answer from " + apiUrl + " (" + why + ")", "try again in a minute");
+                reportFailure(what + ": no answer from " + apiUrl + " (" + why + ")", "try again in a minute");
         }
         return Optional.empty();
     }
 
     private static String adviceFor(RestReply.Refused refused) {
-        return refused.hasCode(ErrorCodes.UNKNOWN_GUILD)
-                        || (refused.hasCode(ErrorCodes.MISSING_ACCESS) && refused.status() == 403)
+        return refused.hasCode(DiscordErrorCodes.UNKNOWN_GUILD)
+                        || (refused.hasCode(DiscordErrorCodes.MISSING_ACCESS) && refused.status() == 403)
                 ? "add the bot to that server and let it see the room, or correct the id in the configuration"
                 : DiscordErrors.adviceFor(refused);
     }

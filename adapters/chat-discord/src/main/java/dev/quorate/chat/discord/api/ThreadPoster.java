@@ -44,7 +44,7 @@ final class ThreadPoster {
     /// Makes the edit. If the thread is archived, reopens it and tries once more.
     RestReply edit(String channel, Function<String, RestReply> edit) {
         var edited = edit.apply(channel);
-        return edited instanceof RestReply.Refused refused && refused.hasCode(ErrorCodes.THREAD_ARCHIVED)
+        return edited instanceof RestReply.Refused refused && refused.hasCode(DiscordErrorCodes.THREAD_ARCHIVED)
                 ? unarchive(channel, refused, edit)
                 : edited;
     }
@@ -54,8 +54,8 @@ final class ThreadPoster {
             return first;
         }
         return switch (refused.code()) {
-            case ErrorCodes.UNKNOWN_CHANNEL -> createThread(channel, root, say);
-            case ErrorCodes.THREAD_ARCHIVED -> unarchive(root, refused, say);
+            case DiscordErrorCodes.UNKNOWN_CHANNEL -> createThread(channel, root, say);
+            case DiscordErrorCodes.THREAD_ARCHIVED -> unarchive(root, refused, say);
             default -> refused;
         };
     }
@@ -66,7 +66,8 @@ final class ThreadPoster {
                 .put("auto_archive_duration", ARCHIVE_MINUTES);
         var made = rest.call(RestCall.post("channels/{}/messages/{}/threads", body, channel, root));
         return made instanceof RestReply.Done
-                        || (made instanceof RestReply.Refused refused && refused.hasCode(ErrorCodes.THREAD_EXISTS))
+                        || (made instanceof RestReply.Refused refused
+                                && refused.hasCode(DiscordErrorCodes.THREAD_EXISTS))
                 ? say.apply(root)
                 : unknownToUnreached(made);
     }
@@ -90,14 +91,14 @@ final class ThreadPoster {
     /// Checks for a refusal that may apply only to the thread, so that the channel is worth a try.
     private static boolean isThreadUnavailable(RestReply.Refused refused) {
         return refused.hasCode(
-                ErrorCodes.UNKNOWN_CHANNEL,
-                ErrorCodes.UNKNOWN_MESSAGE,
-                ErrorCodes.MISSING_ACCESS,
-                ErrorCodes.MISSING_PERMISSIONS,
-                ErrorCodes.WRONG_CHANNEL_TYPE,
-                ErrorCodes.THREAD_ARCHIVED,
-                ErrorCodes.THREAD_LOCKED,
-                ErrorCodes.TOO_MANY_THREADS);
+                DiscordErrorCodes.UNKNOWN_CHANNEL,
+                DiscordErrorCodes.UNKNOWN_MESSAGE,
+                DiscordErrorCodes.MISSING_ACCESS,
+                DiscordErrorCodes.MISSING_PERMISSIONS,
+                DiscordErrorCodes.WRONG_CHANNEL_TYPE,
+                DiscordErrorCodes.THREAD_ARCHIVED,
+                DiscordErrorCodes.THREAD_LOCKED,
+                DiscordErrorCodes.TOO_MANY_THREADS);
     }
 
     private PostOutcome fallBackToChannel(
@@ -116,7 +117,7 @@ final class ThreadPoster {
     }
 
     private static String adviceFor(RestReply.Refused refused) {
-        return refused.hasCode(ErrorCodes.MISSING_ACCESS, ErrorCodes.MISSING_PERMISSIONS)
+        return refused.hasCode(DiscordErrorCodes.MISSING_ACCESS, DiscordErrorCodes.MISSING_PERMISSIONS)
                 ? "Give the bot's role Create Public Threads and Send Messages in Threads there."
                 : DiscordErrors.adviceFor(refused);
     }

@@ -31,8 +31,8 @@ public final class DiscordCard {
         var parts = new ArrayList<MessageTopLevelComponent>();
         parts.add(buildContainer(card, view, true));
         parts.addAll(DiscordButtons.of(card, view.showsAll()));
-        page.map(SheetRenderer::linkButton).ifPresent(parts::add);
-        return SheetRenderer.componentMessage(parts, false);
+        page.map(DiscordLayoutRenderer::linkButton).ifPresent(parts::add);
+        return DiscordLayoutRenderer.componentMessage(parts, false);
     }
 
     /// Renders the card without buttons, to be shown above the file with the whole plan.
@@ -42,7 +42,7 @@ public final class DiscordCard {
                 .and(".");
         var preview = buildContainer(card, layOut(card).asPreview(), false);
         var hint = TextDisplay.of(DiscordMarkdown.of(file, DiscordLimits.FILE));
-        return SheetRenderer.componentMessage(List.of(preview, hint), true);
+        return DiscordLayoutRenderer.componentMessage(List.of(preview, hint), true);
     }
 
     /// Checks whether the card shows every step and note of the plan. If not, only people who have seen the whole plan

@@ -22,7 +22,7 @@ final class DiscordLimits {
 
     /// Returns the budgets for messages other than cards, largest first. Markup makes a text longer by an amount that
     /// is known only after rendering.
-    static List<MessageSizeLimits> sheetBudgets() {
+    static List<MessageSizeLimits> layoutBudgets() {
         return Stream.iterate(COMPONENTS - 100, most -> most > 200, most -> most * 7 / 10)
                 .map(most -> new MessageSizeLimits(most, most * 9 / 20, most * 4 / 5))
                 .toList();

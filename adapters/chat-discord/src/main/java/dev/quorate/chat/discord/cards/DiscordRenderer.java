@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.cards;
 
+import dev.quorate.core.delivery.chat.LayoutChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
-import dev.quorate.core.delivery.chat.SheetChatRenderer;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.MessageSizeLimits;
 import dev.quorate.core.layout.WebPageAddress;
@@ -11,7 +11,7 @@ import java.util.function.Function;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 
 /// Renders notices as Discord markdown and components.
-public final class DiscordRenderer extends SheetChatRenderer<MessageCreateData> {
+public final class DiscordRenderer extends LayoutChatRenderer<MessageCreateData> {
     public DiscordRenderer(Optional<WebPageAddress> page) {
         super(page);
     }
@@ -32,13 +32,13 @@ public final class DiscordRenderer extends SheetChatRenderer<MessageCreateData> 
     }
 
     @Override
-    protected RenderedNotice<MessageCreateData> renderSheet(
+    protected RenderedNotice<MessageCreateData> renderLayout(
             Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
-        return SheetRenderer.render(sheet, silent);
+        return DiscordLayoutRenderer.render(sheet, silent);
     }
 
     @Override
     public Optional<MessageCreateData> tryJoin(MessageCreateData first, MessageCreateData next) {
-        return SheetRenderer.tryJoin(first, next);
+        return DiscordLayoutRenderer.tryJoin(first, next);
     }
 }

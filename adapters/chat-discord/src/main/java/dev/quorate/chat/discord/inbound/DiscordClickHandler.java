@@ -6,7 +6,7 @@ import dev.quorate.chat.discord.cards.ButtonTag;
 import dev.quorate.chat.discord.cards.DiscordModals;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
-import dev.quorate.core.delivery.chat.TypedText;
+import dev.quorate.core.delivery.chat.ChatInputNormalizer;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
@@ -122,7 +122,7 @@ record DiscordClickHandler(
 
     private static String inputValue(ModalInteraction form, String input) {
         return Optional.ofNullable(form.getValue(input))
-                .map(value -> TypedText.normalize(value.getAsString()).strip())
+                .map(value -> ChatInputNormalizer.normalize(value.getAsString()).strip())
                 .orElse("");
     }
 

@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 /// rebuilt. Gives up only on errors that waiting cannot fix.
 public final class DiscordGateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiscordGateway.class);
-    private static final Duration TO_CONNECT = Duration.ofSeconds(10);
-    private static final Duration TO_CLOSE = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
     /// Discord's URLs and the bot's token.
@@ -90,13 +90,13 @@ public final class DiscordGateway implements AutoCloseable {
     /// Closes the gateway. A login in progress cannot be canceled; if it finishes later, its session is ended then.
     @Override
     public void close() {
-        reconnector.stop(TO_CLOSE.plusSeconds(1));
+        reconnector.stop(CLOSE_TIMEOUT.plusSeconds(1));
     }
 
     private static void shutDown(JDA jda) {
         jda.shutdown();
         try {
-            if (!jda.awaitShutdown(TO_CLOSE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!jda.awaitShutdown(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 jda.shutdownNow();
             }
         } catch (InterruptedException _) {
@@ -117,13 +117,13 @@ public final class DiscordGateway implements AutoCloseable {
             var code = awaitEnd(session.get());
             var advice = GatewayAdvice.forCloseCode(code);
             if (advice.isPresent()) {
-                reconnector.report(new ConnectionState.Refused(advice.get()));
+                reconnector.setState(new ConnectionState.Refused(advice.get()));
                 LOG.error("Discord: {}", advice.get());
                 return;
             }
-            reconnector.report(new ConnectionState.Connecting("the session ended with " + code));
+            reconnector.setState(new ConnectionState.Connecting("the session ended with " + code));
             LOG.warn("Discord ended the session with {}; beginning another", code);
-            tries = Reconnector.countTries(tries, clock.elapsed().minus(since));
+            tries = Reconnector.countFailedTries(tries, clock.elapsed().minus(since));
         }
     }
 
@@ -176,7 +176,7 @@ public final class DiscordGateway implements AutoCloseable {
     /// JDA takes one factory for all of its sockets, so a resumed session goes the way of the first.
     private WebSocketFactory socketFactory() {
         var sockets = new WebSocketFactory()
-                .setConnectionTimeout((int) TO_CONNECT.toMillis())
+                .setConnectionTimeout((int) CONNECT_TIMEOUT.toMillis())
                 .setSSLContext(address.network().sslContext());
         address.network().proxyFor(URI.create(address.gateway())).ifPresent(proxy -> {
             var settings = sockets.getProxySettings().setHost(proxy.host()).setPort(proxy.port());
@@ -200,7 +200,7 @@ public final class DiscordGateway implements AutoCloseable {
             case SessionRecreateEvent _ -> markReady("connected to the gateway, with a new session");
             case SessionResumeEvent _ -> markReady("connected to the gateway, where it was left");
             case SessionDisconnectEvent _ -> {
-                reconnector.report(new ConnectionState.Connecting("the connection was lost"));
+                reconnector.setState(new ConnectionState.Connecting("the connection was lost"));
                 LOG.info("Discord: the connection was lost; connecting again");
             }
             case ShutdownEvent last -> {
@@ -211,7 +211,7 @@ public final class DiscordGateway implements AutoCloseable {
     }
 
     private void markReady(String text) {
-        reconnector.report(new ConnectionState.Ready(text));
+        reconnector.setState(new ConnectionState.Ready(text));
         LOG.info("Discord: {}", text);
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.inbound;
 
-import dev.quorate.core.delivery.chat.TypedText;
+import dev.quorate.core.delivery.chat.ChatInputNormalizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +25,6 @@ final class DiscordText {
                         ? ":" + found.group(1) + ":"
                         : "/" + Matcher.quoteReplacement(found.group(2)));
         text = LINK.matcher(text).replaceAll("$1");
-        return TypedText.unquote(TypedText.normalize(text).strip());
+        return ChatInputNormalizer.unquote(ChatInputNormalizer.normalize(text).strip());
     }
 }

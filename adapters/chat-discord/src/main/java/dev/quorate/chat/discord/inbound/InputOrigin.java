@@ -35,7 +35,7 @@ sealed interface InputOrigin {
     }
 
     /// The conversation of the bot and one person.
-    record Direct(String channel) implements InputOrigin {}
+    record DirectMessage(String channel) implements InputOrigin {}
 
     /// A guild that the bot does not serve, or a place where a user runs a personal installation of the app.
     record Elsewhere() implements InputOrigin {}
@@ -46,7 +46,7 @@ sealed interface InputOrigin {
             case Room room
             when room.isThread() -> Optional.of(DiscordLocation.inThread(room.channel(), room.within(), user));
             case Room room -> Optional.of(DiscordLocation.atTopLevel(room.channel(), message, user));
-            case Direct(var channel) -> Optional.of(DiscordLocation.inDirectMessage(channel, message, user));
+            case DirectMessage(var channel) -> Optional.of(DiscordLocation.inDirectMessage(channel, message, user));
             case Elsewhere _ -> Optional.empty();
         };
     }
@@ -61,7 +61,7 @@ sealed interface InputOrigin {
         }
         if (guild == null) {
             return interaction.getContext() == InteractionContextType.BOT_DM
-                    ? new Direct(channel.getId())
+                    ? new DirectMessage(channel.getId())
                     : new Elsewhere();
         }
         var owners = interaction.getIntegrationOwners();
@@ -77,7 +77,9 @@ sealed interface InputOrigin {
         if (message.isFromGuild()) {
             return guilds.contains(message.getGuild().getId()) ? toRoom(message.getChannel()) : new Elsewhere();
         }
-        return message.getChannelType() == ChannelType.PRIVATE ? new Direct(message.getChannelId()) : new Elsewhere();
+        return message.getChannelType() == ChannelType.PRIVATE
+                ? new DirectMessage(message.getChannelId())
+                : new Elsewhere();
     }
 
     private static InputOrigin toRoom(Channel channel) {

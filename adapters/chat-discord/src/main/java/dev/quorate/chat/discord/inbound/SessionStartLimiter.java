@@ -19,14 +19,14 @@ final class SessionStartLimiter {
     /// Discord accepts one new session every five seconds.
     private static final Duration APART = Duration.ofMillis(5_500);
 
-    private final Supplier<Optional<SessionStartLimit>> discords;
+    private final Supplier<Optional<SessionStartLimit>> reportedLimit;
     private final Clock clock;
     private final RateLimiter starts = new RateLimiter(EACH, AT_ONCE);
     private final RateLimiter spacing = new RateLimiter(APART, 1);
 
-    /// `discords` returns how many session starts Discord still allows, or empty if Discord does not report it.
-    SessionStartLimiter(Supplier<Optional<SessionStartLimit>> discords, Clock clock) {
-        this.discords = discords;
+    /// `reportedLimit` returns how many session starts Discord still allows, or empty if Discord does not report it.
+    SessionStartLimiter(Supplier<Optional<SessionStartLimit>> reportedLimit, Clock clock) {
+        this.reportedLimit = reportedLimit;
         this.clock = clock.monotonic();
     }
 
@@ -53,13 +53,13 @@ final class SessionStartLimiter {
     }
 
     private Duration takeOrDelay() {
-        var left = discords.get().filter(limit -> limit.remaining() <= 0).map(SessionStartLimit::resetAfter);
+        var left = reportedLimit.get().filter(limit -> limit.remaining() <= 0).map(SessionStartLimit::resetAfter);
         if (left.isPresent()) {
-            return longer(left.get(), Duration.ofSeconds(1));
+            return longerOf(left.get(), Duration.ofSeconds(1));
         }
         synchronized (this) {
             var now = clock.now();
-            var ours = longer(Duration.between(now, spacing.freeAt(now)), Duration.between(now, starts.freeAt(now)));
+            var ours = longerOf(Duration.between(now, spacing.freeAt(now)), Duration.between(now, starts.freeAt(now)));
             if (ours.isZero()) {
                 starts.tryTake(now);
                 spacing.tryTake(now);
@@ -68,7 +68,7 @@ final class SessionStartLimiter {
         }
     }
 
-    private static Duration longer(Duration one, Duration other) {
+    private static Duration longerOf(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.core.command.CompletionItem;
-import dev.quorate.core.delivery.chat.TypedText;
+import dev.quorate.core.delivery.chat.ChatInputNormalizer;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.MessageHandler;
 import java.util.List;
@@ -42,7 +42,7 @@ record SlashCommandHandler(
         var id = command.getId();
         switch (InputOrigin.of(command, guilds)) {
             case InputOrigin.Room room -> sendCommand(command, room.commandLocation(id, user.getId()), sentence.get());
-            case InputOrigin.Direct(var channel) ->
+            case InputOrigin.DirectMessage(var channel) ->
                 sendCommand(command, DiscordLocation.inDirectMessage(channel, id, user.getId()), sentence.get());
             case InputOrigin.Elsewhere _ -> answers.refuse(command, NOT_HERE);
         }
@@ -62,7 +62,8 @@ record SlashCommandHandler(
 
     private static Map<String, String> optionValues(CommandInteractionPayload command) {
         return command.getOptions().stream()
-                .collect(Collectors.toMap(OptionMapping::getName, option -> TypedText.normalize(option.getAsString())));
+                .collect(Collectors.toMap(
+                        OptionMapping::getName, option -> ChatInputNormalizer.normalize(option.getAsString())));
     }
 
     /// Suggests values only in our rooms, because the names of clusters and members are not for everybody.
@@ -86,8 +87,8 @@ record SlashCommandHandler(
         var cluster = Optional.ofNullable(typing.getOption("cluster")).map(OptionMapping::getAsString);
         var roomName = DiscordLocation.CHAT + ":" + room.channel();
         return tree.findField(typing.getFullCommandName(), typed.getName())
-                .map(field ->
-                        completion.suggest(field.kind(), roomName, cluster, TypedText.normalize(typed.getValue())))
+                .map(field -> completion.suggest(
+                        field.kind(), roomName, cluster, ChatInputNormalizer.normalize(typed.getValue())))
                 .orElse(List.of());
     }
 }

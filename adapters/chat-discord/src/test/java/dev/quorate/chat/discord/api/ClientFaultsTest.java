@@ -52,7 +52,7 @@ final class ClientFaultsTest {
         rest = new DiscordRest(
                 discord.apiUrl(),
                 new DiscordToken(FakeDiscord.TOKEN),
-                Network.ofJava(),
+                Network.withJavaDefaults(),
                 new CircuitBreaker(clock),
                 clock);
         chatClient = new DiscordClient(rest, new InteractionTokens(clock));
@@ -78,7 +78,8 @@ final class ClientFaultsTest {
 
         assertThat(lines(card))
                 .isEqualTo(IntStream.rangeClosed(2, ENTRIES)
-                        .mapToObj(outboxEntry -> HiddenKey.appendKey("line " + outboxEntry, MessageKey.of(outboxEntry)))
+                        .mapToObj(outboxEntry ->
+                                HiddenMessageKey.appendKey("line " + outboxEntry, MessageKey.of(outboxEntry)))
                         .toList());
         assertThat(discord.messages(ROOM))
                 .singleElement()
@@ -99,7 +100,8 @@ final class ClientFaultsTest {
             discord.faults().outage(minute % 2 == 0);
             discord.faults().unreachable(minute % 2 == 1);
             assertThat(posted(Optional.of(card), Texts.line("line 2"), late)).isNotInstanceOf(Result.Done.class);
-            assertThat(chatClient.readBack(ROOM, Optional.of(card), clock.now().minus(A_MINUTE)))
+            assertThat(chatClient.listOwnMessages(
+                            ROOM, Optional.of(card), clock.now().minus(A_MINUTE)))
                     .isNotInstanceOf(Result.Done.class);
             clock.advance(A_MINUTE);
         }
@@ -110,8 +112,8 @@ final class ClientFaultsTest {
         delivered(Optional.of(card), Texts.line("line 3"), MessageKey.of(3));
         assertThat(lines(card))
                 .containsExactly(
-                        HiddenKey.appendKey("line 2", MessageKey.of(2)),
-                        HiddenKey.appendKey("line 3", MessageKey.of(3)));
+                        HiddenMessageKey.appendKey("line 2", MessageKey.of(2)),
+                        HiddenMessageKey.appendKey("line 3", MessageKey.of(3)));
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -155,7 +157,7 @@ final class ClientFaultsTest {
             clock.advance(Duration.ofMinutes(10));
         }
         for (var tries = 0; tries < 100; tries++) {
-            var read = chatClient.readBack(ROOM, thread, since);
+            var read = chatClient.listOwnMessages(ROOM, thread, since);
             if (read instanceof Result.Done<List<OwnMessage>>(var ours)) {
                 return ours.stream()
                         .filter(one -> one.key().filter(key::isSameMessage).isPresent())

@@ -59,7 +59,7 @@ final class DiscordClientTest {
         return new DiscordRest(
                 discord.apiUrl(),
                 new DiscordToken(FakeDiscord.TOKEN),
-                Network.ofJava(),
+                Network.withJavaDefaults(),
                 new CircuitBreaker(clock),
                 clock);
     }
@@ -89,8 +89,8 @@ final class DiscordClientTest {
         assertThat(words(card))
                 .containsExactly(
                         "",
-                        HiddenKey.appendKey("step 1", MessageKey.of(813)),
-                        HiddenKey.appendKey("step 2", MessageKey.of(814)));
+                        HiddenMessageKey.appendKey("step 1", MessageKey.of(813)),
+                        HiddenMessageKey.appendKey("step 2", MessageKey.of(814)));
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -152,8 +152,8 @@ final class DiscordClientTest {
         assertThat(discord.calls()).isEqualTo(calls + 1);
         assertThat(words(ROOM))
                 .endsWith(
-                        HiddenKey.appendKey("step 2", MessageKey.of(814)),
-                        HiddenKey.appendKey("step 3", MessageKey.of(815)));
+                        HiddenMessageKey.appendKey("step 2", MessageKey.of(814)),
+                        HiddenMessageKey.appendKey("step 3", MessageKey.of(815)));
     }
 
     @ParameterizedTest
@@ -165,7 +165,7 @@ final class DiscordClientTest {
         var card = posted(Optional.empty(), Texts.card("Running"));
         var line = posted(Optional.of(card), Texts.line("step 1"));
         assertThat(DiscordLocation.isId(line)).isTrue();
-        assertThat(words(ROOM)).endsWith(HiddenKey.appendKey("step 1", MessageKey.of(813)));
+        assertThat(words(ROOM)).endsWith(HiddenMessageKey.appendKey("step 1", MessageKey.of(813)));
         discord.stage().permit(ROOM, missing);
         var next = posted(Optional.empty(), Texts.card("Running"));
         assertThat(posted(Optional.of(next), Texts.line("step 1"))).startsWith(next + "/");
@@ -194,13 +194,13 @@ final class DiscordClientTest {
     void a_card_exists_until_somebody_deletes_it() {
         var card = posted(Optional.empty(), Texts.card("Waiting for approval"));
         var line = posted(Optional.of(card), Texts.line("all of the plan"));
-        assertThat(chatClient.stillExist(ROOM, Optional.of(card), List.of(card, line)))
+        assertThat(chatClient.messagesExist(ROOM, Optional.of(card), List.of(card, line)))
                 .isEqualTo(done());
         discord.stage().deleteMessage(card, MessageRef.parse(line).id());
-        assertThat(chatClient.stillExist(ROOM, Optional.of(card), List.of(card, line)))
+        assertThat(chatClient.messagesExist(ROOM, Optional.of(card), List.of(card, line)))
                 .isEqualTo(new Result.Done<>(false));
         discord.faults().outage(true);
-        assertThat(chatClient.stillExist(ROOM, Optional.of(card), List.of(card)))
+        assertThat(chatClient.messagesExist(ROOM, Optional.of(card), List.of(card)))
                 .isNotInstanceOf(Result.Done.class);
     }
 
@@ -210,9 +210,11 @@ final class DiscordClientTest {
         body.putArray("embeds").addObject().put("title", "Waiting").put("description", "the steps");
         var posted = (RestReply.Done) rest.call(RestCall.post("channels/{}/messages", body, ROOM));
         var card = posted.body().path("id").asText();
-        assertThat(chatClient.stillExist(ROOM, Optional.empty(), List.of(card))).isEqualTo(new Result.Done<>(false));
+        assertThat(chatClient.messagesExist(ROOM, Optional.empty(), List.of(card)))
+                .isEqualTo(new Result.Done<>(false));
         chatClient.update(ROOM, card, Texts.card("Waiting for approval"));
-        assertThat(chatClient.stillExist(ROOM, Optional.empty(), List.of(card))).isEqualTo(done());
+        assertThat(chatClient.messagesExist(ROOM, Optional.empty(), List.of(card)))
+                .isEqualTo(done());
         assertThat(FakeDiscord.readsWithoutEmbeds(discord.message(ROOM, card).orElseThrow()))
                 .startsWith("Waiting for approval: replace member")
                 .contains("the steps");
@@ -279,7 +281,7 @@ final class DiscordClientTest {
         var post = post(Optional.of(card), Texts.line("step 1"), MessageKey.of(900));
         assertThat(chatClient.post(post)).isInstanceOf(Result.Unreached.class);
         assertThat(chatClient.post(post)).isInstanceOf(Result.Done.class);
-        assertThat(words(card)).endsWith(HiddenKey.appendKey("step 1", MessageKey.of(900)));
+        assertThat(words(card)).endsWith(HiddenMessageKey.appendKey("step 1", MessageKey.of(900)));
     }
 
     @Test
@@ -300,18 +302,19 @@ final class DiscordClientTest {
 
     @Test
     void only_what_we_said_ourselves_is_ours_however_much_was_said() {
-        discord.person(ANN).writes(ROOM, HiddenKey.appendKey("me too", MessageKey.of(812)));
+        discord.person(ANN).writes(ROOM, HiddenMessageKey.appendKey("me too", MessageKey.of(812)));
         for (var n = 0; n < 230; n++) {
             discord.person(ANN).writes(ROOM, "noise " + n);
         }
         posted(Optional.empty(), Texts.line("late"));
-        assertThat(chatClient.readBack(ROOM, Optional.empty(), begun.minusSeconds(60)))
+        assertThat(chatClient.listOwnMessages(ROOM, Optional.empty(), begun.minusSeconds(60)))
                 .isInstanceOfSatisfying(
                         Result.Done.class,
                         done -> assertThat((List<?>) done.value()).hasSize(1));
         assertThat(found(Optional.empty(), MessageKey.of(812))).hasSize(1);
         clock.advance(Duration.ofMinutes(1));
-        assertThat(chatClient.readBack(ROOM, Optional.empty(), clock.now())).isEqualTo(new Result.Done<>(List.of()));
+        assertThat(chatClient.listOwnMessages(ROOM, Optional.empty(), clock.now()))
+                .isEqualTo(new Result.Done<>(List.of()));
     }
 
     @Test
@@ -535,7 +538,7 @@ final class DiscordClientTest {
     }
 
     private List<OwnMessage> ours(Optional<String> thread) {
-        var read = chatClient.readBack(ROOM, thread, begun.minusSeconds(60));
+        var read = chatClient.listOwnMessages(ROOM, thread, begun.minusSeconds(60));
         assertThat(read).isInstanceOf(Result.Done.class);
         return ((Result.Done<List<OwnMessage>>) read).value();
     }

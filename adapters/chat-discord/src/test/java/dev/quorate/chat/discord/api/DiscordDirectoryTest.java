@@ -43,7 +43,11 @@ final class DiscordDirectoryTest {
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private DiscordRest rest = new DiscordRest(
-            "http://127.0.0.1:1/", new DiscordToken("unset"), Network.ofJava(), new CircuitBreaker(clock), clock);
+            "http://127.0.0.1:1/",
+            new DiscordToken("unset"),
+            Network.withJavaDefaults(),
+            new CircuitBreaker(clock),
+            clock);
 
     @BeforeEach
     void start() {
@@ -51,7 +55,7 @@ final class DiscordDirectoryTest {
         rest = new DiscordRest(
                 "http://127.0.0.1:" + server.port() + "/",
                 new DiscordToken("t"),
-                Network.ofJava(),
+                Network.withJavaDefaults(),
                 new CircuitBreaker(clock),
                 clock);
         asItShouldBe();
@@ -204,7 +208,7 @@ final class DiscordDirectoryTest {
                 var api = new DiscordRest(
                         discord.apiUrl(),
                         new DiscordToken(FakeDiscord.TOKEN),
-                        Network.ofJava(),
+                        Network.withJavaDefaults(),
                         new CircuitBreaker(clock),
                         clock)) {
             discord.channel(ROOM);

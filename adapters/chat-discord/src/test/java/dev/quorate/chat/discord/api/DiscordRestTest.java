@@ -34,8 +34,8 @@ final class DiscordRestTest {
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final CircuitBreaker breaker = new CircuitBreaker(clock);
-    private DiscordRest rest =
-            new DiscordRest("http://127.0.0.1:1/api/v10/", new DiscordToken(SECRET), Network.ofJava(), breaker, clock);
+    private DiscordRest rest = new DiscordRest(
+            "http://127.0.0.1:1/api/v10/", new DiscordToken(SECRET), Network.withJavaDefaults(), breaker, clock);
 
     @BeforeEach
     void start() {
@@ -43,7 +43,7 @@ final class DiscordRestTest {
         rest = new DiscordRest(
                 "http://127.0.0.1:" + server.port() + "/api/v10/",
                 new DiscordToken(SECRET),
-                Network.ofJava(),
+                Network.withJavaDefaults(),
                 breaker,
                 clock);
     }

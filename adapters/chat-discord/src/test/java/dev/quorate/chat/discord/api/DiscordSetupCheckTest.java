@@ -96,7 +96,8 @@ final class DiscordSetupCheckTest {
     void nobody_there_is_said_with_the_address() {
         var url = discord.apiUrl();
         discord.close();
-        assertThat(DiscordSetupCheck.run(url, Network.ofJava(), new DiscordToken("t"), Set.of(), List.of(), clock))
+        assertThat(DiscordSetupCheck.run(
+                        url, Network.withJavaDefaults(), new DiscordToken("t"), Set.of(), List.of(), clock))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.what()).contains(url));
     }
@@ -145,7 +146,12 @@ final class DiscordSetupCheckTest {
 
     private List<String> of(String token, Set<String> guilds, String... rooms) {
         return DiscordSetupCheck.run(
-                        discord.apiUrl(), Network.ofJava(), new DiscordToken(token), guilds, List.of(rooms), clock)
+                        discord.apiUrl(),
+                        Network.withJavaDefaults(),
+                        new DiscordToken(token),
+                        guilds,
+                        List.of(rooms),
+                        clock)
                 .stream()
                 .map(finding -> finding.grade() + " " + finding.what() + ": " + finding.instead())
                 .toList();

@@ -19,7 +19,7 @@ final class Answers {
     }
 
     /// A new message, which becomes the original if it is the first.
-    ObjectNode said(String where, Interaction interaction, RestCall call, JsonNode data) {
+    ObjectNode said(String where, Interaction interaction, ReceivedCall call, JsonNode data) {
         var room = interaction.room();
         drafts.check(where, room, call, data, Optional.empty());
         var message = blank(interaction, data);
@@ -38,14 +38,14 @@ final class Answers {
     }
 
     /// Updates the message whose button was pressed.
-    Optional<ObjectNode> updated(String where, Interaction interaction, RestCall call, JsonNode data) {
+    Optional<ObjectNode> updated(String where, Interaction interaction, ReceivedCall call, JsonNode data) {
         var id = Json.text(interaction.payload().path("message"), "id");
         var message = find(interaction, id).orElseThrow(() -> Refused.unknown(10_008, "Message"));
         edited(where, interaction, message, call, data);
         return Optional.of(message);
     }
 
-    ObjectNode edited(String where, Interaction interaction, ObjectNode message, RestCall call, JsonNode data) {
+    ObjectNode edited(String where, Interaction interaction, ObjectNode message, ReceivedCall call, JsonNode data) {
         drafts.check(where, interaction.room(), call, data, Optional.of(message));
         message.put("flags", Json.number(message, "flags") & ~Limits.LOADING);
         messages.change(interaction.room(), message, data, call.files());

@@ -16,12 +16,12 @@ final class CommandRoutes {
         this.violationLog = violationLog;
     }
 
-    Answer replaceGlobal(RestCall call) {
+    Answer replaceGlobal(ReceivedCall call) {
         return replace(call, "");
     }
 
     /// Creates a global command, or replaces the one of that name.
-    Answer upsertGlobal(RestCall call) {
+    Answer upsertGlobal(ReceivedCall call) {
         own(call);
         var violations = CommandRules.violations(List.of(call.body()));
         if (!violations.isEmpty()) {
@@ -35,7 +35,7 @@ final class CommandRoutes {
         return Answer.ok(made);
     }
 
-    Answer replaceInGuild(RestCall call) {
+    Answer replaceInGuild(ReceivedCall call) {
         if (!world.guilds().containsKey(call.at(3))
                 || !world.guilds().get(call.at(3)).isBotIn()) {
             throw new Refused(403, 50_001, "Missing Access");
@@ -43,7 +43,7 @@ final class CommandRoutes {
         return replace(call, call.at(3));
     }
 
-    private Answer replace(RestCall call, String guild) {
+    private Answer replace(ReceivedCall call, String guild) {
         own(call);
         var commands = Json.list(call.body(), "list");
         var violations = CommandRules.violations(commands);
@@ -75,17 +75,17 @@ final class CommandRoutes {
         return made;
     }
 
-    Answer listGlobal(RestCall call) {
+    Answer listGlobal(ReceivedCall call) {
         own(call);
         return Answer.ok(Json.array(world.commands().getOrDefault("", List.of())));
     }
 
-    Answer listInGuild(RestCall call) {
+    Answer listInGuild(ReceivedCall call) {
         own(call);
         return Answer.ok(Json.array(world.commands().getOrDefault(call.at(3), List.of())));
     }
 
-    private static void own(RestCall call) {
+    private static void own(ReceivedCall call) {
         if (!call.at(1).equals(World.APP)) {
             throw new Refused(403, 20_012, "You are not authorized to perform this action on this application");
         }

@@ -20,7 +20,7 @@ final class Drafts {
     }
 
     /// Notes every violation, and ends the call if Discord would refuse. `old` is the message being edited.
-    void check(String where, Room room, RestCall call, JsonNode body, Optional<ObjectNode> old) {
+    void check(String where, Room room, ReceivedCall call, JsonNode body, Optional<ObjectNode> old) {
         var whole = merged(body, old);
         var violations = Limits.violations(whole);
         violationLog.addAll(where, violations);
@@ -58,7 +58,7 @@ final class Drafts {
                 && Json.list(message, "attachments").isEmpty();
     }
 
-    private void sizes(String where, RestCall call) {
+    private void sizes(String where, ReceivedCall call) {
         if (call.bytes() > REQUEST_BYTES) {
             violationLog.add(where + ": a request of " + call.bytes() + " of at most " + REQUEST_BYTES + " bytes");
             throw new Refused(413, 40_005, "Request entity too large");
@@ -76,7 +76,7 @@ final class Drafts {
         }
     }
 
-    private void files(String where, RestCall call, JsonNode body) {
+    private void files(String where, ReceivedCall call, JsonNode body) {
         var named = Json.list(body, "attachments");
         for (var file : call.files()) {
             var described = named.stream()
@@ -91,7 +91,7 @@ final class Drafts {
         }
     }
 
-    private void rights(Room room, RestCall call, JsonNode body) {
+    private void rights(Room room, ReceivedCall call, JsonNode body) {
         if (room.guild().filter(Guild::isBotIn).isEmpty()) {
             return;
         }

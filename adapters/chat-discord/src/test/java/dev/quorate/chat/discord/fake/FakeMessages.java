@@ -42,7 +42,7 @@ final class FakeMessages {
     }
 
     /// Puts in what the body holds and leaves the rest as it is.
-    void fill(ObjectNode message, JsonNode body, List<RestCall.File> files) {
+    void fill(ObjectNode message, JsonNode body, List<ReceivedCall.File> files) {
         if (body.has("content")) {
             message.put("content", Json.text(body, "content"));
             mentions(message);
@@ -81,7 +81,7 @@ final class FakeMessages {
     }
 
     /// Of the attachments there were, an edit keeps those it names, or all if it names none at all.
-    private void attach(ObjectNode message, JsonNode body, List<RestCall.File> files) {
+    private void attach(ObjectNode message, JsonNode body, List<ReceivedCall.File> files) {
         var named = Json.list(body, "attachments");
         var kept = Json.list(message, "attachments").stream()
                 .filter(old -> !body.has("attachments")
@@ -97,7 +97,7 @@ final class FakeMessages {
         message.set("attachments", all);
     }
 
-    private ObjectNode attachment(ObjectNode message, RestCall.File file, Optional<JsonNode> named) {
+    private ObjectNode attachment(ObjectNode message, ReceivedCall.File file, Optional<JsonNode> named) {
         var id = world.nextId();
         world.files().put(id, file.bytes());
         var told = named.map(one -> Json.text(one, "filename"))
@@ -125,7 +125,7 @@ final class FakeMessages {
     }
 
     /// Edits the message in place.
-    void change(Room room, ObjectNode message, JsonNode body, List<RestCall.File> files) {
+    void change(Room room, ObjectNode message, JsonNode body, List<ReceivedCall.File> files) {
         fill(message, body, files);
         message.put("edited_timestamp", World.stamp(world.now()));
         changed(room, message);

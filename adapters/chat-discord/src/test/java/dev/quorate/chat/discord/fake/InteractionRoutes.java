@@ -36,7 +36,7 @@ final class InteractionRoutes {
         this.answers = answers;
     }
 
-    Answer callback(RestCall call) {
+    Answer callback(ReceivedCall call) {
         var interaction = interactions
                 .find(call.at(2))
                 .filter(known -> known.id().equals(call.at(1)))
@@ -63,7 +63,7 @@ final class InteractionRoutes {
                 : Answer.none();
     }
 
-    private Optional<ObjectNode> effect(Interaction interaction, int type, RestCall call, JsonNode data) {
+    private Optional<ObjectNode> effect(Interaction interaction, int type, ReceivedCall call, JsonNode data) {
         return switch (type) {
             case MESSAGE -> Optional.of(answers.said("callback", interaction, call, data));
             case DEFERRED_MESSAGE -> Optional.of(answers.deferred(interaction, data));

@@ -62,17 +62,17 @@ final class LookupRoutes {
                 owner));
     }
 
-    Answer user(RestCall call) {
+    Answer user(ReceivedCall call) {
         return Answer.ok(world.findUser(call.at(1))
                 .orElseThrow(() -> Refused.unknown(10_013, "User"))
                 .deepCopy());
     }
 
-    Answer guild(RestCall call) {
+    Answer guild(ReceivedCall call) {
         return Answer.ok(GatewayPayloads.guild(home(call)));
     }
 
-    Answer member(RestCall call) {
+    Answer member(ReceivedCall call) {
         return Answer.ok(home(call)
                 .findMember(call.at(3))
                 .orElseThrow(() -> world.findUser(call.at(3)).isPresent()
@@ -81,12 +81,12 @@ final class LookupRoutes {
                 .deepCopy());
     }
 
-    Answer roles(RestCall call) {
+    Answer roles(ReceivedCall call) {
         return Answer.ok(Json.array(
                 home(call).roles().values().stream().map(ObjectNode::deepCopy).toList()));
     }
 
-    Answer channels(RestCall call) {
+    Answer channels(ReceivedCall call) {
         var guild = home(call);
         return Answer.ok(Json.array(world.rooms().values().stream()
                 .filter(room -> room.guild().filter(guild::equals).isPresent() && !room.isThread())
@@ -94,7 +94,7 @@ final class LookupRoutes {
                 .toList()));
     }
 
-    Answer activeThreads(RestCall call) {
+    Answer activeThreads(ReceivedCall call) {
         var active = world.threadsOf(home(call)).stream()
                 .filter(room -> !room.isArchived())
                 .map(room -> room.info().deepCopy())
@@ -103,7 +103,7 @@ final class LookupRoutes {
     }
 
     /// Newest first, as Discord has them.
-    Answer archivedThreads(RestCall call) {
+    Answer archivedThreads(ReceivedCall call) {
         var room = world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
         Rights.require(world, room, Permission.READ_MESSAGE_HISTORY);
         var archived = world.rooms().values().stream()
@@ -114,13 +114,13 @@ final class LookupRoutes {
                 Json.of("threads", Json.array(archived.reversed()), "members", Json.none(), "has_more", false));
     }
 
-    Answer channel(RestCall call) {
+    Answer channel(ReceivedCall call) {
         var room = world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
         Rights.require(world, room);
         return Answer.ok(room.info().deepCopy());
     }
 
-    Answer openDirect(RestCall call) {
+    Answer openDirect(ReceivedCall call) {
         var recipient = Json.text(call.body(), "recipient_id");
         if (world.findUser(recipient).isEmpty()) {
             throw new Refused(400, 50_033, "Invalid Recipient(s)");
@@ -128,7 +128,7 @@ final class LookupRoutes {
         return Answer.ok(world.direct(recipient).info().deepCopy());
     }
 
-    private Guild home(RestCall call) {
+    private Guild home(ReceivedCall call) {
         var guild = world.guilds().get(call.at(1));
         if (guild == null) {
             throw Refused.unknown(10_004, "Guild");

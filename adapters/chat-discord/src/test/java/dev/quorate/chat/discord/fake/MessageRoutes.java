@@ -43,7 +43,7 @@ final class MessageRoutes {
         this.rings = rings;
     }
 
-    Answer post(RestCall call) {
+    Answer post(ReceivedCall call) {
         var room = room(call);
         Rights.require(world, room, Rights.speaking(room));
         if (room.isDirect() && Json.flag(room.info(), "closed")) {
@@ -114,7 +114,7 @@ final class MessageRoutes {
         mentions.links(where, ComponentRules.read(body), Json.number(message, "flags"));
     }
 
-    Answer edit(RestCall call) {
+    Answer edit(ReceivedCall call) {
         var room = room(call);
         Rights.require(world, room);
         var message = message(room, call.at(3));
@@ -140,7 +140,7 @@ final class MessageRoutes {
         return Answer.ok(message.deepCopy());
     }
 
-    Answer delete(RestCall call) {
+    Answer delete(ReceivedCall call) {
         var room = room(call);
         var message = message(room, call.at(3));
         Rights.require(world, room, isOwn(message) ? new Permission[0] : new Permission[] {Permission.MANAGE_MESSAGES});
@@ -149,14 +149,14 @@ final class MessageRoutes {
         return Answer.none();
     }
 
-    Answer get(RestCall call) {
+    Answer get(ReceivedCall call) {
         var room = room(call);
         Rights.require(world, room, Permission.READ_MESSAGE_HISTORY);
         return Answer.ok(FakeMessages.masked(room, message(room, call.at(3))));
     }
 
     /// Lists messages newest first. Returns none without permission to read the history.
-    Answer list(RestCall call) {
+    Answer list(ReceivedCall call) {
         var room = room(call);
         Rights.require(world, room);
         var limit = call.get("limit").isEmpty() ? 50 : Integer.parseInt(call.get("limit"));
@@ -174,7 +174,7 @@ final class MessageRoutes {
                 .toList()));
     }
 
-    private static List<ObjectNode> page(RestCall call, List<ObjectNode> oldestFirst, int limit) {
+    private static List<ObjectNode> page(ReceivedCall call, List<ObjectNode> oldestFirst, int limit) {
         if (!call.get("after").isEmpty()) {
             var after = Long.parseLong(call.get("after"));
             return oldestFirst.stream()
@@ -200,7 +200,7 @@ final class MessageRoutes {
         return Long.parseLong(Json.text(message, "id"));
     }
 
-    private Room room(RestCall call) {
+    private Room room(ReceivedCall call) {
         return world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
     }
 

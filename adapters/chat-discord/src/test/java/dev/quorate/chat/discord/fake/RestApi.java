@@ -52,9 +52,9 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
     public ResponseDefinition transform(ServeEvent event) {
         served.incrementAndGet();
         var request = event.getRequest();
-        RestCall call;
+        ReceivedCall call;
         try {
-            call = RestCall.of(request);
+            call = ReceivedCall.of(request);
         } catch (IllegalArgumentException e) {
             violationLog.add(request.getMethod() + " " + request.getUrl() + ": " + e.getMessage());
             return response(Answer.refused(400, 50_109, "The request body contains invalid JSON."));
@@ -67,7 +67,7 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
         return routed(request, call, route.get());
     }
 
-    private ResponseDefinition routed(LoggedRequest request, RestCall call, Route route) {
+    private ResponseDefinition routed(LoggedRequest request, ReceivedCall call, Route route) {
         faults.gateOf(route.name()).ifPresent(gate -> Await.latch("the release of " + route.name(), gate));
         var fate = faults.fateOf(route.name());
         if (fate.isEmpty()) {
@@ -89,18 +89,18 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
         };
     }
 
-    private Answer stormed(Route route, RestCall call) {
+    private Answer stormed(Route route, ReceivedCall call) {
         return rateLimits.stormed(route, route.bucket(call), faults.slowDownSeconds(), faults.slowDownScope());
     }
 
     /// An answer to an interaction that Discord itself did not take is not late.
-    private void excuse(RestCall call) {
+    private void excuse(ReceivedCall call) {
         if (call.at(0).equals("interactions")) {
             interactions.find(call.at(2)).ifPresent(Interaction::excuse);
         }
     }
 
-    private Answer answer(LoggedRequest request, RestCall call, Route route) {
+    private Answer answer(LoggedRequest request, ReceivedCall call, Route route) {
         checkHeaders(request, route);
         if (!route.open()
                 && (faults.isRevoked() || !header(request, "Authorization").equals("Bot " + TOKEN))) {

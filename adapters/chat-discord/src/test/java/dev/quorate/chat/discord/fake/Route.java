@@ -7,12 +7,13 @@ import java.util.function.Function;
 /// A method and a path, in which parts in braces match anything. `limit` is the calls per window for each value of the
 /// first such part; zero means no limit. `open` routes need only the token in their path and are exempt from the
 /// global limit.
-record Route(String method, String path, Function<RestCall, Answer> handler, int limit, Duration window, boolean open) {
+record Route(
+        String method, String path, Function<ReceivedCall, Answer> handler, int limit, Duration window, boolean open) {
     String name() {
         return method + " " + path;
     }
 
-    boolean fits(RestCall call) {
+    boolean fits(ReceivedCall call) {
         var wanted = List.of(path.split("/", -1));
         if (!call.method().equals(method) || wanted.size() != call.path().size()) {
             return false;
@@ -26,7 +27,7 @@ record Route(String method, String path, Function<RestCall, Answer> handler, int
     }
 
     /// Returns the bucket's key: the route and the first channel, guild or webhook in its path.
-    String bucket(RestCall call) {
+    String bucket(ReceivedCall call) {
         return call.path().size() > 1 && path.contains("{") ? name() + " of " + call.at(1) : name();
     }
 }

@@ -59,11 +59,11 @@ final class Routes {
     }
 
     private static Route route(
-            String method, String path, Function<RestCall, Answer> handler, int limit, Duration window) {
+            String method, String path, Function<ReceivedCall, Answer> handler, int limit, Duration window) {
         return new Route(method, path, handler, limit, window, false);
     }
 
-    private static Route free(String method, String path, Function<RestCall, Answer> handler) {
+    private static Route free(String method, String path, Function<ReceivedCall, Answer> handler) {
         return new Route(method, path, handler, 0, SECOND, true);
     }
 }

@@ -24,7 +24,7 @@ final class Threads {
         this.messages = messages;
     }
 
-    Answer fromMessage(RestCall call) {
+    Answer fromMessage(ReceivedCall call) {
         var room = world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
         Rights.require(world, room, Permission.CREATE_PUBLIC_THREADS);
         var root = Optional.ofNullable(room.messages().get(call.at(3)))
@@ -116,14 +116,14 @@ final class Threads {
         thread.messages().put(Json.text(starter, "id"), starter);
     }
 
-    Answer join(RestCall call) {
+    Answer join(ReceivedCall call) {
         var room = world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
         Rights.require(world, room);
         requireOpen("join", room);
         return Answer.none();
     }
 
-    Answer patch(RestCall call) {
+    Answer patch(ReceivedCall call) {
         var room = world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
         if (!room.isThread()) {
             throw new Refused(403, 50_013, "Missing Permissions");

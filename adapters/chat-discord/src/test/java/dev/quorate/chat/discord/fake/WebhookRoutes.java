@@ -20,7 +20,7 @@ final class WebhookRoutes {
         this.answers = answers;
     }
 
-    Answer follow(RestCall call) {
+    Answer follow(ReceivedCall call) {
         var interaction = interaction(call);
         var waiting = answers.find(interaction, interaction.original()).filter(WebhookRoutes::isLoading);
         if (waiting.isPresent()) {
@@ -35,24 +35,24 @@ final class WebhookRoutes {
         return Answer.ok(shown(answers.said("followup", interaction, call, call.body())));
     }
 
-    Answer edit(RestCall call) {
+    Answer edit(ReceivedCall call) {
         var interaction = interaction(call);
         return Answer.ok(
                 shown(answers.edited("followup edit", interaction, message(interaction, call), call, call.body())));
     }
 
-    Answer get(RestCall call) {
+    Answer get(ReceivedCall call) {
         var interaction = interaction(call);
         return Answer.ok(shown(message(interaction, call)));
     }
 
-    Answer delete(RestCall call) {
+    Answer delete(ReceivedCall call) {
         var interaction = interaction(call);
         answers.remove(interaction, message(interaction, call));
         return Answer.none();
     }
 
-    private Interaction interaction(RestCall call) {
+    private Interaction interaction(ReceivedCall call) {
         var found = interactions
                 .find(call.at(2))
                 .filter(_ -> call.at(1).equals(World.APP))
@@ -68,7 +68,7 @@ final class WebhookRoutes {
         return found;
     }
 
-    private ObjectNode message(Interaction interaction, RestCall call) {
+    private ObjectNode message(Interaction interaction, ReceivedCall call) {
         var id = call.at(4).equals("@original") ? original(interaction) : call.at(4);
         return answers.find(interaction, id).orElseThrow(() -> Refused.unknown(10_008, "Message"));
     }

@@ -68,10 +68,10 @@ final class Listener implements MessageHandler, MessageIndex, ButtonForms, Optio
 
     DiscordGateway gateway(FakeDiscord discord, Clock clock, DiscordToken token) {
         var breaker = new CircuitBreaker(clock);
-        var calls = new DiscordRest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
+        var calls = new DiscordRest(discord.apiUrl(), token, Network.withJavaDefaults(), breaker, clock);
         rest = Optional.of(calls);
         var address = new DiscordGateway.Address(
-                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
+                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.withJavaDefaults());
         return new DiscordListener(
                         Set.of(FakeDiscord.GUILD),
                         grammar().forms(),

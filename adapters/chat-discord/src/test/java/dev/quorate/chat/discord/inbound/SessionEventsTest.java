@@ -44,9 +44,9 @@ final class SessionEventsTest {
         var token = new DiscordToken(FakeDiscord.TOKEN);
         var breaker = new CircuitBreaker(clock);
         discord = FakeDiscord.start(clock);
-        rest = new DiscordRest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
+        rest = new DiscordRest(discord.apiUrl(), token, Network.withJavaDefaults(), breaker, clock);
         var address = new DiscordGateway.Address(
-                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
+                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.withJavaDefaults());
         gateway = new DiscordGateway(address, rest, breaker, this::receive, clock);
         gateway.start();
         Await.until("readiness", () -> gateway.connectionState() instanceof ConnectionState.Ready);

@@ -68,7 +68,7 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
                         .replyBroadcast(post.broadcast())
                         .text(post.message().text())
                         .blocksAsString(BlockKit.toJson(post.message().blocks()))
-                        .metadata(KeyMetadata.of(post.key()))
+                        .metadata(MessageKeyMetadata.of(post.key()))
                         .unfurlLinks(false)
                         .unfurlMedia(false)
                         .linkNames(false)
@@ -119,7 +119,7 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
     }
 
     @Override
-    public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
+    public Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since) {
         return reader.readSince(channel, thread, since);
     }
 

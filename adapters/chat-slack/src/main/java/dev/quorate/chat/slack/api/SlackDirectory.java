@@ -29,14 +29,14 @@ import java.util.function.Supplier;
 /// never cached.
 public final class SlackDirectory {
     private static final Duration CACHE_TTL = Duration.ofSeconds(60);
-    private static final Duration FOR_AN_ANSWER = Duration.ofSeconds(5);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
     /// Slack wants a command acknowledged within three seconds.
-    private static final Duration FOR_A_COMMAND = Duration.ofMillis(1_500);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMillis(1_500);
 
     private static final int CACHE_SIZE = 10_000;
 
     /// When a hundred rooms vote at once, the last one's turn comes after a minute and a half.
-    private static final Duration FOR_A_TURN = Duration.ofMinutes(2);
+    private static final Duration TURN_TIMEOUT = Duration.ofMinutes(2);
 
     private final MethodsClient methods;
     private final Clock clock;
@@ -44,7 +44,7 @@ public final class SlackDirectory {
     private final RateLimitPauses pauses;
     private final Cache<String, User> users;
     private final Cache<String, Conversation> rooms;
-    private final Cache<String, Workspace> homes;
+    private final Cache<String, Workspace> workspaces;
 
     /// The workspace that the bot belongs to; `enterprise` is empty outside Enterprise Grid.
     record Workspace(String team, String enterprise) {}
@@ -56,7 +56,7 @@ public final class SlackDirectory {
         pauses = new RateLimitPauses(clock);
         users = newCache(clock, CACHE_TTL);
         rooms = newCache(clock, CACHE_TTL);
-        homes = newCache(clock, CACHE_TTL);
+        workspaces = newCache(clock, CACHE_TTL);
     }
 
     /// Returns why this account may not decide in this place at the moment. May take seconds.
@@ -116,7 +116,7 @@ public final class SlackDirectory {
         var lookup = new FutureTask<>(() -> !cachedRoom(channel).isMember());
         Thread.startVirtualThread(lookup);
         try {
-            return lookup.get(FOR_A_COMMAND.toMillis(), TimeUnit.MILLISECONDS);
+            return lookup.get(COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             return e.getCause() instanceof LookupException no && no.error().equals("channel_not_found");
         } catch (TimeoutException _) {
@@ -144,7 +144,9 @@ public final class SlackDirectory {
 
     private Workspace cachedWorkspace() {
         return getOrFetch(
-                homes, "", () -> toWorkspace(callOrThrow("auth.test", slack -> slack.authTest(request -> request))));
+                workspaces,
+                "",
+                () -> toWorkspace(callOrThrow("auth.test", slack -> slack.authTest(request -> request))));
     }
 
     static Workspace toWorkspace(AuthTestResponse answer) {
@@ -171,7 +173,7 @@ public final class SlackDirectory {
 
     private void awaitTurn(String method) {
         try {
-            if (!roomLookups.awaitTurn(clock, FOR_A_TURN)) {
+            if (!roomLookups.awaitTurn(clock, TURN_TIMEOUT)) {
                 throw new LookupException(method + " was not asked, because too many lookups are waiting");
             }
         } catch (InterruptedException _) {
@@ -183,7 +185,7 @@ public final class SlackDirectory {
     /// Waits out a short rate limit, because a voter would rather wait a few seconds than vote again.
     private void awaitPause(String method) {
         var left = pauses.remaining(method);
-        if (left.compareTo(FOR_AN_ANSWER) > 0) {
+        if (left.compareTo(LONGEST_PAUSE) > 0) {
             throw new LookupException(method + " is not to be asked for another " + left.toSeconds() + " s");
         }
         try {

@@ -34,7 +34,7 @@ final class SlackEligibility {
             return refuse("This Slack account is a program.", MEMBER);
         }
         if (user.isStranger()
-                || !(workspace.team().equals(user.getTeamId()) || isColleague(user, workspace))
+                || !(workspace.team().equals(user.getTeamId()) || isInOurEnterprise(user, workspace))
                 || isOtherEnterprise(enterpriseOf(user), workspace)) {
             return refuse("This Slack account belongs to another workspace.", MEMBER);
         }
@@ -75,7 +75,7 @@ final class SlackEligibility {
     }
 
     /// A colleague is in our organization, and still in one of its workspaces.
-    private static boolean isColleague(User user, SlackDirectory.Workspace workspace) {
+    private static boolean isInOurEnterprise(User user, SlackDirectory.Workspace workspace) {
         var grid = user.getEnterpriseUser();
         return grid != null
                 && !workspace.enterprise().isEmpty()

@@ -112,7 +112,7 @@ final class SlackHistory {
     }
 
     private static ChatClient.OwnMessage toOwnMessage(Message message) {
-        var key = Optional.ofNullable(message.getMetadata()).flatMap(KeyMetadata::readKey);
+        var key = Optional.ofNullable(message.getMetadata()).flatMap(MessageKeyMetadata::readKey);
         var files = Objects.requireNonNullElse(message.getFiles(), List.<File>of());
         var titles = files.stream().map(File::getTitle).filter(Objects::nonNull).toList();
         return new ChatClient.OwnMessage(message.getTs(), key, titles);

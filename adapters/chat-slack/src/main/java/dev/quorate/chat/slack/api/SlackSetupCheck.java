@@ -52,7 +52,7 @@ public final class SlackSetupCheck extends ChatSetupCheck {
     private void checkBotToken(List<String> channels) {
         var us = tryCall("bot token", botToken, slack -> slack.authTest(request -> request), "");
         us.ifPresent(answer -> {
-            reportGood("bot token: we are " + answer.getUser() + " in the workspace " + answer.getTeam());
+            reportOk("bot token: we are " + answer.getUser() + " in the workspace " + answer.getTeam());
             checkScopes(answer);
             var advice = "check by hand that the bot is in the others, and that nobody else is";
             checkRooms(channels, channel -> checkRoom(channel, answer), advice);
@@ -63,20 +63,21 @@ public final class SlackSetupCheck extends ChatSetupCheck {
         var advice = "put an app-level token with the scope " + SlackScopes.appTokenScope()
                 + " into its file (docs/start/slack.md)";
         tryCall("app token", appToken, slack -> slack.appsConnectionsOpen(request -> request), advice)
-                .ifPresent(_ -> reportGood("app token: Socket Mode may be used"));
+                .ifPresent(_ -> reportOk("app token: Socket Mode may be used"));
     }
 
     private void checkScopes(AuthTestResponse answer) {
         var granted = grantedScopes(answer.getHttpResponseHeaders());
         var needed = SlackScopes.usesByScope();
         if (granted.isEmpty()) {
-            reportPoor("scopes: Slack did not say which are granted", "compare them with deploy/slack-manifest.yaml");
+            reportWarning(
+                    "scopes: Slack did not say which are granted", "compare them with deploy/slack-manifest.yaml");
             return;
         }
         for (var scope : new TreeSet<>(needed.keySet())) {
             if (!granted.contains(scope)) {
                 var uses = String.join(", ", new TreeSet<>(needed.get(scope)));
-                reportBad(
+                reportFailure(
                         "scope " + scope + " is missing: " + uses + " will not work",
                         "add it to the app and reinstall the app");
             }
@@ -84,12 +85,12 @@ public final class SlackSetupCheck extends ChatSetupCheck {
         var more = new TreeSet<>(granted);
         more.removeAll(needed.keySet());
         if (!more.isEmpty()) {
-            reportPoor(
+            reportWarning(
                     "scopes: " + String.join(", ", more) + " are granted and not needed",
                     "remove them, so that a stolen token can do less");
         }
         if (granted.containsAll(needed.keySet())) {
-            reportGood("scopes: all " + needed.size() + " that are needed are granted");
+            reportOk("scopes: all " + needed.size() + " that are needed are granted");
         }
     }
 
@@ -112,8 +113,8 @@ public final class SlackSetupCheck extends ChatSetupCheck {
         var room = tryCall(where, botToken, slack -> slack.conversationsInfo(request -> request.channel(channel)), "");
         room.ifPresent(answer -> SlackEligibility.checkRoom(answer.getChannel(), channel, workspace)
                 .ifPresentOrElse(
-                        refusal -> reportBad(where + ": " + refusal.why(), refusal.instead()),
-                        () -> reportGood(
+                        refusal -> reportFailure(where + ": " + refusal.why(), refusal.instead()),
+                        () -> reportOk(
                                 where + ": I am in #" + answer.getChannel().getName())));
     }
 
@@ -124,18 +125,18 @@ public final class SlackSetupCheck extends ChatSetupCheck {
             if (answer.isOk()) {
                 return Optional.of(answer);
             }
-            reportBad(
+            reportFailure(
                     what + ": Slack says " + answer.getError(),
                     instead.isEmpty() ? adviceFor(answer.getError()) : instead);
         } catch (SlackApiException e) {
-            reportBad(what + ": Slack answers " + e.getResponse().code(), "try again in a minute");
+            reportFailure(what + ": Slack answers " + e.getResponse().code(), "try again in a minute");
         } catch (IOException e) {
-            reportBad(
+            reportFailure(
                     what + ": no answer from " + apiUrl + " (" + e.getMessage() + ")",
                     "check the network, or chats.slack.api-url");
         } catch (RuntimeException e) {
             // The SDK throws this when it gets a proxy's page.
-            reportBad(
+            reportFailure(
                     what + ": " + apiUrl + " does not answer as Slack does",
                     "check your HTTP proxy, or chats.slack.api-url");
         }

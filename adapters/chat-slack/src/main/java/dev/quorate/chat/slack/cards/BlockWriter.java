@@ -86,7 +86,7 @@ final class BlockWriter {
         return new SlackMessage(fallbackText(layout.notificationLines()) + mentionText, blocks);
     }
 
-    static RenderedNotice<SlackMessage> rendered(MessageLayout layout) {
+    static RenderedNotice<SlackMessage> toRenderedNotice(MessageLayout layout) {
         return new RenderedNotice<>(toMessage(layout), layout.file());
     }
 

@@ -16,7 +16,7 @@ final class SlackLimits {
     static final int MODAL_BYTES = 200_000;
 
     /// The budget of messages other than cards.
-    static final MessageSizeLimits SHEET = new MessageSizeLimits(MESSAGE, 2_500, 5_200);
+    static final MessageSizeLimits LAYOUT = new MessageSizeLimits(MESSAGE, 2_500, 5_200);
 
     private SlackLimits() {}
 }

@@ -1,8 +1,8 @@
 package dev.quorate.chat.slack.cards;
 
 import com.slack.api.model.block.LayoutBlock;
+import dev.quorate.core.delivery.chat.LayoutChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
-import dev.quorate.core.delivery.chat.SheetChatRenderer;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.MessageSizeLimits;
 import dev.quorate.core.layout.WebPageAddress;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Renders notices as Block Kit.
-public final class SlackRenderer extends SheetChatRenderer<SlackMessage> {
+public final class SlackRenderer extends LayoutChatRenderer<SlackMessage> {
     /// Limits the lines that share a message. It is far below Slack's limits, even if blocks hold more than the text.
     private static final int SHARED_CHARACTERS = 2_400;
 
@@ -38,9 +38,9 @@ public final class SlackRenderer extends SheetChatRenderer<SlackMessage> {
     }
 
     @Override
-    protected RenderedNotice<SlackMessage> renderSheet(
+    protected RenderedNotice<SlackMessage> renderLayout(
             Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
-        return BlockWriter.rendered(sheet.apply(SlackLimits.SHEET));
+        return BlockWriter.toRenderedNotice(sheet.apply(SlackLimits.LAYOUT));
     }
 
     @Override

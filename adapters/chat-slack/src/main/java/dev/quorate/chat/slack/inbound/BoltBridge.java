@@ -20,10 +20,10 @@ final class BoltBridge {
     private final App app;
     private final SlackRequestParser parser;
 
-    private final Consumer<JsonObject> surfaces;
+    private final Consumer<JsonObject> payloadListener;
 
-    BoltBridge(Slack slack, RequestRouter router, Consumer<JsonObject> surfaces) {
-        this.surfaces = surfaces;
+    BoltBridge(Slack slack, RequestRouter router, Consumer<JsonObject> payloadListener) {
+        this.payloadListener = payloadListener;
         var config = new AppConfig();
         app = new App(config, slack, List.of(router));
         parser = new SlackRequestParser(config);
@@ -31,7 +31,7 @@ final class BoltBridge {
 
     /// Handles the payload of a Socket Mode envelope.
     Response handleEnvelope(JsonObject payload) throws Exception {
-        surfaces.accept(payload);
+        payloadListener.accept(payload);
         return isKnownPayload(payload) ? run(payload.toString(), Map.of(), true) : Response.ok();
     }
 
@@ -39,11 +39,11 @@ final class BoltBridge {
     Response handleBody(String body, Map<String, List<String>> headers) throws Exception {
         if (body.startsWith("{")) {
             var payload = JsonFields.parseObject(body);
-            payload.ifPresent(surfaces);
+            payload.ifPresent(payloadListener);
             return payload.isPresent() && isKnownPayload(payload.get()) ? run(body, headers, false) : Response.ok();
         }
         var payload = FormData.findField(body, "payload").flatMap(JsonFields::parseObject);
-        payload.ifPresent(surfaces);
+        payload.ifPresent(payloadListener);
         return payload.filter(BoltBridge::isKnownPayload).isPresent()
                         || FormData.findField(body, "command").isPresent()
                 ? run(body, headers, false)

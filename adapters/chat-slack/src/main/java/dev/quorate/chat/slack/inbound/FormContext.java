@@ -3,7 +3,7 @@ package dev.quorate.chat.slack.inbound;
 import com.slack.api.model.view.View;
 import com.slack.api.model.view.ViewState;
 import dev.quorate.chat.slack.cards.SlackModals;
-import dev.quorate.core.delivery.chat.TypedText;
+import dev.quorate.core.delivery.chat.ChatInputNormalizer;
 import dev.quorate.core.layout.ButtonId;
 import java.util.Optional;
 
@@ -38,7 +38,7 @@ record FormContext(String action, String digest, String channel, String card, St
                 .map(values -> values.get(block))
                 .flatMap(inputs -> inputs.values().stream().findFirst())
                 .map(ViewState.Value::getValue)
-                .map(value -> TypedText.normalize(value).strip())
+                .map(value -> ChatInputNormalizer.normalize(value).strip())
                 .orElse("");
     }
 }

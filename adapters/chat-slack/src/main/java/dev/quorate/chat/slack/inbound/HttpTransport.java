@@ -29,7 +29,7 @@ final class HttpTransport implements SlackTransport {
     private static final int CONNECTIONS = 128;
 
     private final InboundApi api;
-    private final Function<BotIdentity, BoltBridge> intakes;
+    private final Function<BotIdentity, BoltBridge> bridgeFactory;
     private final Reconnector reconnector;
     private final SignedRequestHandler requests;
     private final Server server = new Server(newThreadPool());
@@ -39,11 +39,11 @@ final class HttpTransport implements SlackTransport {
             InetSocketAddress listen,
             SignatureVerifier signature,
             InboundApi api,
-            Function<BotIdentity, BoltBridge> intakes,
+            Function<BotIdentity, BoltBridge> bridgeFactory,
             Clock clock,
             Duration connection) {
         this.api = api;
-        this.intakes = intakes;
+        this.bridgeFactory = bridgeFactory;
         this.reconnector = new Reconnector("Slack", clock);
         this.requests = new SignedRequestHandler(signature);
         this.connector = newConnector(connection);
@@ -59,9 +59,9 @@ final class HttpTransport implements SlackTransport {
             InetSocketAddress listen,
             SignatureVerifier signature,
             InboundApi api,
-            Function<BotIdentity, BoltBridge> intakes,
+            Function<BotIdentity, BoltBridge> bridgeFactory,
             Clock clock) {
-        this(listen, signature, api, intakes, clock, CONNECTION);
+        this(listen, signature, api, bridgeFactory, clock, CONNECTION);
     }
 
     /// Throws if the address cannot be listened on.
@@ -77,8 +77,8 @@ final class HttpTransport implements SlackTransport {
 
     /// Fetches the bot's identity as soon as Slack answers. Until then, requests are answered with a call to retry.
     private void fetchIdentity() throws InterruptedException {
-        requests.startAccepting(intakes.apply(reconnector.retryUntilAllowed(api::fetchIdentity)));
-        reconnector.report(new ConnectionState.Ready("listening for Slack on port " + port()));
+        requests.startAccepting(bridgeFactory.apply(reconnector.retryUntilAllowed(api::fetchIdentity)));
+        reconnector.setState(new ConnectionState.Ready("listening for Slack on port " + port()));
     }
 
     int port() {

@@ -7,8 +7,8 @@ import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.cards.SlackViews;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.FormField;
+import dev.quorate.core.delivery.chat.ChatInputNormalizer;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.delivery.chat.TypedText;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Phrase;
@@ -65,7 +65,7 @@ public record ShortcutAndHomeHandler(
         var known = !overviewFor(location.user()).isEmpty();
         if (known && !members.isEmpty()) {
             var clusters = menus.candidates().apply(Phrase.Kind.CLUSTER, room);
-            var form = SlackViews.planRequestForm(location.channel(), offersForForm(), clusters, members, message);
+            var form = SlackViews.planRequestForm(location.channel(), commandsForForm(), clusters, members, message);
             if (api.openModal(location.at(), form) instanceof Result.Done) {
                 return;
             }
@@ -74,7 +74,7 @@ public record ShortcutAndHomeHandler(
     }
 
     /// Returns the requests for a plan that take a member and require no field that the form lacks.
-    private List<CommandForm> offersForForm() {
+    private List<CommandForm> commandsForForm() {
         return menus.offers().stream()
                 .filter(CommandForm::requestsPlan)
                 .filter(offer -> offer.fields().stream().map(FormField::name).anyMatch("member"::equals))
@@ -94,7 +94,8 @@ public record ShortcutAndHomeHandler(
 
     private static String inputValue(JsonObject payload, String input) {
         var path = "view.state.values." + input + "." + input;
-        return TypedText.normalize(textAt(payload, path + ".value") + textAt(payload, path + ".selected_option.value"));
+        return ChatInputNormalizer.normalize(
+                textAt(payload, path + ".value") + textAt(payload, path + ".selected_option.value"));
     }
 
     private void handle(SlackLocation location, String words) {

@@ -15,7 +15,7 @@ record SlackEventHandler(
         BotIdentity self,
         MessageIndex messageIndex,
         MessageHandler handler,
-        OutsiderRejecter outsiders,
+        ExternalMentionRejecter outsiders,
         Consumer<String> changes) {
     /// The subtypes of messages that people write. All others come from Slack itself or from a program.
     private static final Set<String> WRITTEN = Set.of("", "file_share", "thread_broadcast", "me_message");

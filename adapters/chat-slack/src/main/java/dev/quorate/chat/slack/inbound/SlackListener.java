@@ -46,7 +46,7 @@ public record SlackListener(
 
     Function<BotIdentity, BoltBridge> bridgeFactory(FormOpener formOpener) {
         return self -> {
-            var outsiders = new OutsiderRejecter(replies, clock, new Deduplicator());
+            var outsiders = new ExternalMentionRejecter(replies, clock, new Deduplicator());
             var events = new SlackEventHandler(self, messageIndex, handler, outsiders, changed);
             var clicks = new SlackClickHandler(
                     self, messageIndex, handler, modals, formOpener, replies, clock, new Deduplicator());

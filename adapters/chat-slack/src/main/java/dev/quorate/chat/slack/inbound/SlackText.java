@@ -1,6 +1,6 @@
 package dev.quorate.chat.slack.inbound;
 
-import dev.quorate.core.delivery.chat.TypedText;
+import dev.quorate.core.delivery.chat.ChatInputNormalizer;
 
 /// Converts Slack's form of a text back to what the person typed. Links become their labels, so that
 /// `<http://10.0.1.2|10.0.1.2>` is an address again. Nothing invisible remains: line breaks, control and formatting
@@ -25,7 +25,8 @@ final class SlackText {
         text.append(slackText, at, slackText.length());
         var unescaped =
                 text.toString().replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
-        return TypedText.unquote(TypedText.normalize(unescaped).strip());
+        return ChatInputNormalizer.unquote(
+                ChatInputNormalizer.normalize(unescaped).strip());
     }
 
     /// Returns what the person typed for `<@U1|name>`, `<#C1|name>`, `<!here>` or `<http://x|x>`.

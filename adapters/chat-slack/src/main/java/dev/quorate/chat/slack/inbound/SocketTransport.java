@@ -22,15 +22,15 @@ final class SocketTransport implements SlackTransport {
 
     private final Network network;
     private final InboundApi api;
-    private final Function<BotIdentity, BoltBridge> intakes;
+    private final Function<BotIdentity, BoltBridge> bridgeFactory;
     private final Clock clock;
     private final Reconnector reconnector;
     private volatile Optional<SocketSession> current = Optional.empty();
 
-    SocketTransport(Network network, InboundApi api, Function<BotIdentity, BoltBridge> intakes, Clock clock) {
+    SocketTransport(Network network, InboundApi api, Function<BotIdentity, BoltBridge> bridgeFactory, Clock clock) {
         this.network = network;
         this.api = api;
-        this.intakes = intakes;
+        this.bridgeFactory = bridgeFactory;
         this.clock = clock;
         this.reconnector = new Reconnector("Slack", clock);
     }
@@ -57,7 +57,7 @@ final class SocketTransport implements SlackTransport {
     }
 
     private void reconnectLoop() throws InterruptedException {
-        var boltBridge = intakes.apply(reconnector.retryUntilAllowed(api::fetchIdentity));
+        var boltBridge = bridgeFactory.apply(reconnector.retryUntilAllowed(api::fetchIdentity));
         var tries = 0;
         while (!reconnector.isStopped()) {
             reconnector.backOff(tries);
@@ -69,12 +69,12 @@ final class SocketTransport implements SlackTransport {
             var greeted = connect(address, boltBridge);
             if (greeted.isPresent()) {
                 replaceSession(greeted);
-                reconnector.report(new ConnectionState.Ready("connected by Socket Mode"));
+                reconnector.setState(new ConnectionState.Ready("connected by Socket Mode"));
                 LOG.info("Slack: connected by Socket Mode");
                 awaitEnd(greeted.get());
             }
             tries = greeted.isPresent()
-                    ? Reconnector.countTries(tries, clock.elapsed().minus(since))
+                    ? Reconnector.countFailedTries(tries, clock.elapsed().minus(since))
                     : tries + 1;
         }
     }
@@ -84,7 +84,7 @@ final class SocketTransport implements SlackTransport {
         if (session.isRefreshRequested()) {
             LOG.info("Slack asks for a new socket");
         } else {
-            reconnector.report(new ConnectionState.Connecting("the socket was lost"));
+            reconnector.setState(new ConnectionState.Connecting("the socket was lost"));
             replaceSession(Optional.empty());
             LOG.warn("Slack: the socket was lost; connecting again");
         }
@@ -101,7 +101,7 @@ final class SocketTransport implements SlackTransport {
             LOG.warn("Slack handed out an address that is none");
         }
         if (current.isEmpty()) {
-            reconnector.report(new ConnectionState.Connecting("the socket did not open"));
+            reconnector.setState(new ConnectionState.Connecting("the socket did not open"));
         }
         return Optional.empty();
     }

@@ -45,13 +45,16 @@ final class SlackClientTest {
     private final WireMockServer server =
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
     private SlackClient api =
-            new SlackClient("http://127.0.0.1:1/api/", new SlackToken("unset"), Network.ofJava(), clock);
+            new SlackClient("http://127.0.0.1:1/api/", new SlackToken("unset"), Network.withJavaDefaults(), clock);
 
     @BeforeEach
     void start() {
         server.start();
         api = new SlackClient(
-                "http://127.0.0.1:" + server.port() + "/api/", new SlackToken("the-token"), Network.ofJava(), clock);
+                "http://127.0.0.1:" + server.port() + "/api/",
+                new SlackToken("the-token"),
+                Network.withJavaDefaults(),
+                clock);
     }
 
     @AfterEach
@@ -102,7 +105,7 @@ final class SlackClientTest {
                 okJson("{\"ok\":true,\"messages\":[],\"response_metadata\":{\"next_cursor\":\"more\"}}"));
         var begun = clock.elapsed();
         for (var reading = 0; reading < 4; reading++) {
-            api.readBack("C024BE91L", Optional.empty(), Instant.ofEpochSecond(1_712_345_678));
+            api.listOwnMessages("C024BE91L", Optional.empty(), Instant.ofEpochSecond(1_712_345_678));
         }
         server.verify(100, postRequestedFor(urlEqualTo("/api/conversations.history")));
         assertThat(clock.elapsed().minus(begun)).isGreaterThan(Duration.ofMinutes(1));
@@ -228,7 +231,7 @@ final class SlackClientTest {
         answers(
                 "conversations.replies",
                 okJson("{\"ok\":true,\"messages\":[" + ours + "," + forged + "," + file + "]}"));
-        var read = api.readBack("C024BE91L", Optional.of("1.0"), Instant.ofEpochSecond(1_712_345_678));
+        var read = api.listOwnMessages("C024BE91L", Optional.of("1.0"), Instant.ofEpochSecond(1_712_345_678));
         assertThat(read)
                 .isEqualTo(new Result.Done<>(List.of(
                         new ChatClient.OwnMessage("1.1", Optional.of(new MessageKey(12, List.of(15L), "")), List.of()),

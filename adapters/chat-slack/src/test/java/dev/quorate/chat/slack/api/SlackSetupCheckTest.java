@@ -53,7 +53,11 @@ final class SlackSetupCheckTest {
 
     private List<String> examined(List<String> rooms) {
         return SlackSetupCheck.run(
-                        slack.apiUrl(), Network.ofJava(), new SlackToken(FakeSlack.BOT_TOKEN), Optional.empty(), rooms)
+                        slack.apiUrl(),
+                        Network.withJavaDefaults(),
+                        new SlackToken(FakeSlack.BOT_TOKEN),
+                        Optional.empty(),
+                        rooms)
                 .stream()
                 .map(finding -> finding.grade() + " " + finding.what() + ": " + finding.instead())
                 .toList();

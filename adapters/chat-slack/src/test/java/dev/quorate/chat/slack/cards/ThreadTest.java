@@ -150,7 +150,7 @@ final class ThreadTest {
     }
 
     private static RenderedNotice<SlackMessage> excerpt(Notice.HostLines about, List<String> all) {
-        return BlockWriter.rendered(HostOutputLayout.excerpt(about, all, SlackLimits.SHEET));
+        return BlockWriter.toRenderedNotice(HostOutputLayout.excerpt(about, all, SlackLimits.LAYOUT));
     }
 
     @Test

@@ -53,7 +53,8 @@ final class SocketTransportTest {
         listener = new Listener();
         alice = slack.person("U024BE7LH");
         slack.channel(ROOM, alice.id());
-        transport = listener.inbound(slack, new WallClock()).socketTransport(FakeSlack.APP_TOKEN, Network.ofJava());
+        transport = listener.inbound(slack, new WallClock())
+                .socketTransport(FakeSlack.APP_TOKEN, Network.withJavaDefaults());
         transport.start();
         awaitReady();
     }
@@ -333,7 +334,8 @@ final class SocketTransportTest {
         slack.faults().only(method);
         slack.faults().answerOddly("<html>Blocked</html>", "", "{\"ok\":true}");
 
-        transport = listener.inbound(slack, new WallClock()).socketTransport(FakeSlack.APP_TOKEN, Network.ofJava());
+        transport = listener.inbound(slack, new WallClock())
+                .socketTransport(FakeSlack.APP_TOKEN, Network.withJavaDefaults());
         transport.start();
         awaitReady();
     }
@@ -342,7 +344,7 @@ final class SocketTransportTest {
     void a_socket_whose_handshake_is_not_answered_is_hung_up() throws Exception {
         try (var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var session = new SocketSession(
-                    Network.ofJava(), "ws://127.0.0.1:" + mute.getLocalPort(), intake(), 16, _ -> false);
+                    Network.withJavaDefaults(), "ws://127.0.0.1:" + mute.getLocalPort(), intake(), 16, _ -> false);
             assertThat(session.connectAndAwaitHello(Duration.ofMillis(500))).isFalse();
 
             session.drainAndClose(Duration.ZERO);
@@ -359,7 +361,7 @@ final class SocketTransportTest {
         transport.close();
         var introduced = new CountDownLatch(1);
         transport = new SocketTransport(
-                Network.ofJava(),
+                Network.withJavaDefaults(),
                 greeting(),
                 _ -> {
                     introduced.countDown();
@@ -380,7 +382,8 @@ final class SocketTransportTest {
         transport.close();
         Await.until("no socket", () -> slack.openSockets() == 0);
         slack.faults().mute(true);
-        transport = listener.inbound(slack, new WallClock()).socketTransport(FakeSlack.APP_TOKEN, Network.ofJava());
+        transport = listener.inbound(slack, new WallClock())
+                .socketTransport(FakeSlack.APP_TOKEN, Network.withJavaDefaults());
         transport.start();
         Await.until("a socket", () -> slack.openSockets() == 1);
 
@@ -403,7 +406,7 @@ final class SocketTransportTest {
     void what_an_administrator_sets_right_needs_no_new_start() {
         transport.close();
         transport = listener.inbound(slack, new SettableClock(new WallClock().now()))
-                .socketTransport(FakeSlack.APP_TOKEN, Network.ofJava());
+                .socketTransport(FakeSlack.APP_TOKEN, Network.withJavaDefaults());
         transport.start();
         awaitReady();
         slack.faults().revoke(FakeSlack.APP_TOKEN);

@@ -1,0 +1,100 @@
+package dev.quorate.host.wal;
+
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptCommand;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// The end of a write-ahead log, and the record that commits all entries before it. The leader of a one-member cluster
+/// writes the same record to its own log. See docs/development/decisions/0010-commit-before-a-lone-start.md.
+///
+/// - `rewritten`: entries that are written before it. Each replaces the one with its index, if there is one
+public record WalCommitBuilder(
+        WalFile file, WalRecordReader.Position position, WalEnd log, List<ProtobufFields> rewritten) {
+    /// Returns the tail with one more entry, in which the learner promotes itself. etcd cannot start a learner alone.
+    /// `raftpb.ConfChange{Type=2, NodeID=3, Context=4}`, where the type 0 adds a voter.
+    WalCommitBuilder withPromotion(MemberId learner) {
+        var change = new ByteArrayOutputStream();
+        ProtobufFields.writeNumber(change, 2, 0);
+        ProtobufFields.writeNumber(change, 3, learner.value());
+        var context = "{\"id\":" + Long.toUnsignedString(learner.value()) + ",\"isPromote\":true}";
+        ProtobufFields.writeBytes(change, 4, context.getBytes(StandardCharsets.US_ASCII));
+        var entry = new ProtobufFields(
+                Map.of(1, 1L, 2, log.term(), 3, log.index() + 1), Map.of(4, ByteBuffer.wrap(change.toByteArray())));
+        var entries = Stream.concat(rewritten.stream(), Stream.of(entry)).toList();
+        return new WalCommitBuilder(file, position, log, entries);
+    }
+
+    public ScriptCommand buildCommitCommand(String directory) {
+        var records = Base64.getEncoder().encodeToString(encodeRecords());
+        var number = HexFormat.of().toHexDigits(file.number());
+        var offset = Long.toString(position.offset());
+        var sha256 = Fingerprint.sha256(records);
+        return ScriptCommand.of(HostScript.COMMIT_LOG, directory, number, offset, position.found(), sha256)
+                .withInput(new ScriptCommand.TextInput(records));
+    }
+
+    private byte[] encodeRecords() {
+        var records = new ByteArrayOutputStream();
+        var checksum = position.checksum();
+        for (var entry : rewritten) {
+            checksum = appendRecord(records, WalEnd.ENTRY, encodeEntry(entry), checksum);
+        }
+        var _ = appendRecord(records, WalEnd.STATE, encodeHardState(), checksum);
+        return records.toByteArray();
+    }
+
+    /// Appends `walpb.Record{type=1, crc=2, data=3}`, and returns the checksum of the log up to it.
+    private static int appendRecord(ByteArrayOutputStream records, long type, byte[] data, int before) {
+        var checksum = ResumableCrc32c.update(before, ByteBuffer.wrap(data));
+        var record = new ByteArrayOutputStream();
+        ProtobufFields.writeNumber(record, 1, type);
+        ProtobufFields.writeNumber(record, 2, Integer.toUnsignedLong(checksum));
+        ProtobufFields.writeBytes(record, 3, data);
+        records.writeBytes(addFrame(record.toByteArray()));
+        return checksum;
+    }
+
+    /// `raftpb.Entry{Type=1, Term=2, Index=3, Data=4}`.
+    private static byte[] encodeEntry(ProtobufFields fields) {
+        var entry = new ByteArrayOutputStream();
+        for (var field = 1; field <= 3; field++) {
+            ProtobufFields.writeNumber(entry, field, fields.number(field));
+        }
+        var data = new byte[fields.bytes(4).remaining()];
+        fields.bytes(4).duplicate().get(data);
+        ProtobufFields.writeBytes(entry, 4, data);
+        return entry.toByteArray();
+    }
+
+    /// `raftpb.HardState{term=1, vote=2, commit=3}`.
+    private byte[] encodeHardState() {
+        var state = new ByteArrayOutputStream();
+        // A crash may have happened between writing a new term's entries and writing its state.
+        ProtobufFields.writeNumber(state, 1, Math.max(log.seenTerm(), log.term()));
+        ProtobufFields.writeNumber(state, 2, log.seenTerm() < log.term() ? 0 : log.vote());
+        var last = rewritten.isEmpty() ? log.index() : rewritten.getLast().number(3);
+        ProtobufFields.writeNumber(state, 3, Math.max(last, log.commit()));
+        return state.toByteArray();
+    }
+
+    /// The length comes first. Its highest byte counts the zeros that pad the record to eight bytes.
+    private static byte[] addFrame(byte[] record) {
+        var padding = -record.length & 7;
+        return ByteBuffer.allocate(Long.BYTES + record.length + padding)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(record.length | (padding == 0 ? 0 : (0x80L | padding) << 56))
+                .put(record)
+                .array();
+    }
+}

@@ -1,0 +1,77 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
+import dev.quorate.core.run.Place;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sends those of the watch's messages to a channel that the outbox could not take. The channel's own sender
+/// pauses meanwhile, because it cannot store what it has sent.
+public final class UnstoredIncidentSender<M> implements IncidentSender.MessageIds {
+    private static final Logger LOG = LoggerFactory.getLogger(UnstoredIncidentSender.class);
+
+    /// Bounds what can arrive during one call: several messages for each cluster of the largest configuration.
+    private static final int MOST_WAITING = 10_000;
+
+    private record QueuedIncident(Place place, Notice.Incident incident) {}
+
+    private final Queue<QueuedIncident> arrived = new LinkedBlockingQueue<>(MOST_WAITING);
+    private final Map<String, String> posted = new HashMap<>();
+    private final ChatCaller<M> chatCaller;
+    private final ChannelMetadata stored;
+    private final IncidentSender<M> incidents;
+    private long number;
+
+    public UnstoredIncidentSender(String channel, DeliveryContext<M> context) {
+        chatCaller = new ChatCaller<>(context, channel);
+        stored = new ChannelMetadata(context.outbox(), context.dialect(), channel);
+        incidents = new IncidentSender<>(chatCaller, this, context.rendering());
+    }
+
+    public void add(Place place, Notice.Incident incident) {
+        if (!arrived.offer(new QueuedIncident(place, incident))) {
+            LOG.error("too many messages wait for {}; not told: {}", place.room(), incident.text());
+        }
+    }
+
+    /// Does one thing, if allowed. Returns the time of the next turn.
+    public Instant sendNext() {
+        for (var next = arrived.poll(); next != null; next = arrived.poll()) {
+            // Chats recognize a message by its number. The outbox counts from a much later date.
+            number = Math.max(number + 1, chatCaller.wallTime().toEpochMilli());
+            var outgoing = new Outbox.Outgoing(next.place(), next.incident());
+            incidents.add(new Outbox.OutboxEntry(number, chatCaller.wallTime(), outgoing), next.incident());
+        }
+        return chatCaller.now().isBefore(chatCaller.pausedUntil()) ? chatCaller.pausedUntil() : incidents.sendNext();
+    }
+
+    @Override
+    public Optional<String> findIncidentMessage(String id) {
+        try {
+            return Optional.ofNullable(posted.get(id))
+                    .or(() -> stored.findIncidentMessage(id))
+                    .filter(message -> !message.isEmpty());
+        } catch (AuditRecord.StoreException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void markIncidentsShown(List<Long> entries, Map<String, String> messages) {
+        posted.putAll(messages);
+        try {
+            stored.markIncidentsShown(List.of(), posted);
+        } catch (AuditRecord.StoreException e) {
+            LOG.debug("the next bot will not know this message", e);
+        }
+    }
+}

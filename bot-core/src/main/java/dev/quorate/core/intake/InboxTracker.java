@@ -1,0 +1,119 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.Inbox;
+import dev.quorate.core.recording.Notifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// Ensures that each delivered message is handled once. It is stored before it is acknowledged to the chat, and
+/// tracked until it has taken effect. A message without a delivery id passes through: it is never redelivered.
+public final class InboxTracker {
+    private final Inbox inbox;
+    private final Notifier notifier;
+    private final Clock clock;
+    private final Set<IncomingMessage> failed = ConcurrentHashMap.newKeySet();
+    /// Messages that were started once and must be started again.
+    private final Set<IncomingMessage> again = ConcurrentHashMap.newKeySet();
+
+    public InboxTracker(Inbox inbox, Notifier notifier, Clock clock) {
+        this.inbox = inbox;
+        this.notifier = notifier;
+        this.clock = clock;
+    }
+
+    /// Stores the message durably and returns whether to answer it. Throws StoreException if it cannot be stored.
+    public boolean storeIfNew(IncomingMessage incoming) {
+        return incoming.delivery().isEmpty() || inbox.add(incoming, clock.now());
+    }
+
+    /// Claims the message. Returns true if no bot has started it, or if it must be answered again.
+    public boolean claim(IncomingMessage incoming) {
+        return incoming.delivery().isEmpty() || again.remove(incoming) || inbox.claim(incoming);
+    }
+
+    public void markDone(IncomingMessage incoming) {
+        if (incoming.delivery().isPresent()) {
+            inbox.markDone(incoming);
+        }
+    }
+
+    /// Notes that the store failed during this message. Its sender has been notified.
+    public void markFailed(IncomingMessage incoming) {
+        if (incoming.delivery().isPresent()) {
+            failed.add(incoming);
+        }
+    }
+
+    /// Returns stored messages that no bot has started, whichever bot stored them. After a store failure, returns
+    /// only those that were not started and are not AT_ONCE_ONLY. The rest are closed, and the next startup does
+    /// not report them.
+    public synchronized List<IncomingMessage> takeUnclaimed(Function<IncomingMessage, ReplayPolicy> policy) {
+        var kept = new ArrayList<>(inbox.unclaimed());
+        for (var one : List.copyOf(failed)) {
+            if (!kept.contains(one) || policy.apply(one) == ReplayPolicy.AT_ONCE_ONLY) {
+                inbox.markDone(one);
+                kept.remove(one);
+            }
+            failed.remove(one);
+        }
+        return kept;
+    }
+
+    /// After a restart, reports interrupted messages and returns those that were stored but never started. It drops
+    /// AT_ONCE_ONLY messages, and commands that a user typed and waited for: that user has moved on and would be
+    /// surprised. Every `stop` is returned, even an interrupted one if it was `missed`.
+    ///
+    /// - `missed`: whether the message is a stop for a run that continues unaware of it
+    public List<IncomingMessage> recoverUnfinished(
+            Function<IncomingMessage, ReplayPolicy> policy, Predicate<IncomingMessage> missed) {
+        var back = new ArrayList<IncomingMessage>();
+        for (var one : inbox.unfinished(clock.now())) {
+            var incoming = one.incoming();
+            var still = policy.apply(incoming);
+            if (one.begun() && missed.test(incoming)) {
+                again.add(incoming);
+                back.add(incoming);
+            } else if (one.begun()) {
+                reportInterrupted(incoming);
+            } else if (still == ReplayPolicy.AT_ONCE_ONLY || (still == ReplayPolicy.ONCE && isShared(incoming))) {
+                reject(incoming);
+            } else {
+                back.add(incoming);
+            }
+        }
+        return back;
+    }
+
+    private boolean isShared(IncomingMessage incoming) {
+        return notifier.isShared(incoming.place());
+    }
+
+    /// Reports an interrupted answer. A script that waits at a terminal can see that it was not answered.
+    private void reportInterrupted(IncomingMessage incoming) {
+        var words = "I was interrupted while I answered `" + TextEscaper.escapeLine(incoming.text())
+                + "`. Ask `status`, and say it again if it is not listed.";
+        finishWith(incoming, isShared(incoming) ? new Notice.Broken("", words) : new Notice.Answered(words));
+    }
+
+    /// Marks the message as started first, so that a crash here does not cause a second refusal.
+    private void reject(IncomingMessage incoming) {
+        if (inbox.claim(incoming)) {
+            var why = "The active bot stopped before it handled `" + TextEscaper.escapeLine(incoming.text()) + "`.";
+            var refusal = CommandRefusals.nothingDone(why, "Say it again if you still mean it.");
+            finishWith(incoming, new Notice.Refused(refusal));
+        }
+    }
+
+    private void finishWith(IncomingMessage incoming, Notice word) {
+        notifier.tell(incoming.place(), word);
+        inbox.markDone(incoming);
+    }
+}

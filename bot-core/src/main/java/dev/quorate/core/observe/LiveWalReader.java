@@ -1,0 +1,88 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.port.HostReader;
+import dev.quorate.core.port.WalResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads the data of members that run but do not answer. A majority of empty members may be outvoting such a member,
+/// or it may be well, and hidden only from the bot.
+///
+/// Without a quorum there is no cluster to ask afterwards, so all are read twice. If nothing has grown in between, the
+/// readings were all true at one moment and can be compared. If something has, there is a quorum after all.
+///
+/// - `forElection`: without a quorum, also reads members that answer, and reports where each log ends. An election
+///   goes by that, and neither a database nor a commit index shows it
+record LiveWalReader(HostReader hosts, boolean forElection) {
+    private static final Duration READING = Duration.ofSeconds(20);
+
+    LiveWalReader(HostReader hosts) {
+        this(hosts, false);
+    }
+
+    ClusterState addAll(ClusterState seen) throws InterruptedException {
+        var silent = seen.hosts().stream()
+                .map(HostView::address)
+                .filter(host -> isSilent(host, seen))
+                .toList();
+        var first = readAll(silent, seen);
+        var second = seen.health() instanceof ClusterHealth.NoQuorum ? readAll(silent, seen) : first;
+        var result = seen;
+        for (var at = 0; at < silent.size(); at++) {
+            result = withLogEnd(result, silent.get(at), first.get(at), second.get(at));
+        }
+        return result;
+    }
+
+    ClusterState addHost(Address host, ClusterState seen) {
+        var read = isSilent(host, seen) ? readLiveWal(host, seen) : Optional.<WalResult.Read>empty();
+        return withLogEnd(seen, host, read, read);
+    }
+
+    private List<Optional<WalResult.Read>> readAll(List<Address> silent, ClusterState seen)
+            throws InterruptedException {
+        return silent.isEmpty() ? List.of() : BatchRunner.map(silent, host -> readLiveWal(host, seen));
+    }
+
+    private Optional<WalResult.Read> readLiveWal(Address host, ClusterState seen) {
+        return seen.data(host)
+                .flatMap(data -> hosts.readWalInUse(host, data.path(), READING) instanceof WalResult.Read read
+                        ? Optional.of(read)
+                        : Optional.empty());
+    }
+
+    /// A recovery chooses its survivor by the ends of logs at rest, so without a quorum it gets only the database.
+    private ClusterState withLogEnd(
+            ClusterState seen, Address host, Optional<WalResult.Read> first, Optional<WalResult.Read> second) {
+        if (first.isEmpty() || second.isEmpty()) {
+            return seen;
+        }
+        var end = Optional.of(second.get().end())
+                .filter(_ -> forElection || seen.health() instanceof ClusterHealth.Clear);
+        var database =
+                second.get().database().map(stored -> hasGrown(first.get(), second.get()) ? stored.grown() : stored);
+        return StoredDataReader.updateData(seen, host, data -> data.with(end, database));
+    }
+
+    private static boolean hasGrown(WalResult.Read first, WalResult.Read second) {
+        return second.end().commit() > first.end().commit()
+                || second.database().map(DatabaseEnd::revision).orElse(0L)
+                        > first.database().map(DatabaseEnd::revision).orElse(Long.MAX_VALUE);
+    }
+
+    private boolean isSilent(Address host, ClusterState seen) {
+        return seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
+                && seen.data(host)
+                        .filter(data -> data.end().isEmpty() && data.database().isEmpty() && !data.damaged())
+                        .flatMap(HostView.DataDirectory::wal)
+                        .filter(log -> seen.answeringAs(log.member()).isEmpty()
+                                || (forElection && seen.health() instanceof ClusterHealth.NoQuorum))
+                        .isPresent();
+    }
+}

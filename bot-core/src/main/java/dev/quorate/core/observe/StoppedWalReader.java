@@ -1,0 +1,79 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.port.HostReader;
+import dev.quorate.core.port.WalResult;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Reads how far the data of stopped members goes. Without a quorum, this decides which member may continue. With a
+/// healthy majority, it shows whether that majority has everything that a stopped member has.
+record StoppedWalReader(HostReader hosts) {
+    private static final Duration DEADLINE = Duration.ofSeconds(20);
+
+    /// Adds to the observation the end of each stopped member's log.
+    ClusterState addAll(ClusterState seen) throws InterruptedException {
+        if (seen.hosts().stream().noneMatch(host -> dataIfStopped(host).isPresent())) {
+            return seen;
+        }
+        var isLost = seen.health() instanceof ClusterHealth.NoQuorum;
+        var views = BatchRunner.mapAtOnce(seen.hosts(), host -> isLost ? withLogEnd(host) : withLogEndIfRead(host));
+        return new ClusterState(seen.name(), seen.at(), seen.endpoints(), views, seen.snapshots(), seen.hashes());
+    }
+
+    /// The same observation, with the end of the log on this one host, if its member is stopped and the log can be
+    /// read.
+    ClusterState addHost(Address host, ClusterState seen) {
+        return seen.host(host).map(view -> seen.with(withLogEndIfRead(view))).orElse(seen);
+    }
+
+    /// An etcd in a crash loop may have been started again since the observation. Its log is then read as it is.
+    private HostView withLogEndIfRead(HostView view) {
+        return dataIfStopped(view)
+                .flatMap(data -> readStoppedWal(view, data).or(() -> readInUse(view, data)))
+                .orElse(view);
+    }
+
+    private Optional<HostView> readInUse(HostView view, HostView.DataDirectory data) {
+        return view.unit().filter(unit -> !unit.stopped()).isPresent()
+                        && hosts.readWalInUse(view.address(), data.path(), DEADLINE)
+                                instanceof WalResult.Read(var end, var database)
+                ? Optional.of(withData(view, data.with(Optional.of(end), database)))
+                : Optional.empty();
+    }
+
+    private HostView withLogEnd(HostView view) {
+        return dataIfStopped(view).map(data -> withLogEnd(view, data)).orElse(view);
+    }
+
+    /// The data of a member that does not run.
+    private static Optional<HostView.DataDirectory> dataIfStopped(HostView host) {
+        return host.unit()
+                .filter(unit -> !unit.running())
+                .flatMap(_ -> host.data())
+                .filter(data -> data.wal().isPresent());
+    }
+
+    /// An unreadable log may be in use again, because systemd restarts an etcd that finds no quorum. So this
+    /// observes the host again: a member that is neither up nor readable counts as lost.
+    private HostView withLogEnd(HostView view, HostView.DataDirectory data) {
+        return readStoppedWal(view, data).orElseGet(() -> hosts.observe(view.address(), Optional.empty(), DEADLINE));
+    }
+
+    private Optional<HostView> readStoppedWal(HostView view, HostView.DataDirectory data) {
+        return switch (hosts.readWal(view.address(), data.path(), DEADLINE)) {
+            case WalResult.Read(var end, var database) ->
+                Optional.of(withData(view, data.with(Optional.of(end), database)));
+            case WalResult.Damaged(_, var database) -> Optional.of(withData(view, data.damaged(database)));
+            case WalResult.NotRead _ -> Optional.empty();
+        };
+    }
+
+    private static HostView withData(HostView view, HostView.DataDirectory data) {
+        return new HostView.Reached(
+                view.address(), view.evidence(), view.seen().orElseThrow().with(data));
+    }
+}

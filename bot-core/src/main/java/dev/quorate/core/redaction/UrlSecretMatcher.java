@@ -1,0 +1,84 @@
+package dev.quorate.core.redaction;
+
+import dev.quorate.core.redaction.SecretPattern.Span;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Secrets in URLs: a name and password in front of the host, or a path that is itself the key to something. JSON may
+/// write each slash as `\/`.
+final class UrlSecretMatcher {
+    private static final int LONGEST_USER_INFO = 300;
+    private static final int SHORTEST_TOKEN = 8;
+
+    private static final String DISCOVERY = "discovery.etcd.io/";
+
+    /// The prefixes of secret path parts, with their classes. Anyone with a discovery token can add a member to the
+    /// cluster that bootstraps from it.
+    private static final List<Map.Entry<String, String>> PATHS = List.of(
+            Map.entry("/v2/keys/discovery/", "discovery"),
+            Map.entry("/v2/keys/_etcd/registry/", "discovery"),
+            Map.entry("/_etcd/registry/", "discovery"),
+            Map.entry("/hooks.slack.com/services/", "webhook"),
+            Map.entry("/hooks.slack.com/workflows/", "webhook"),
+            Map.entry("/hooks.slack.com/triggers/", "webhook"),
+            Map.entry("/hooks.slack-gov.com/services/", "webhook"),
+            Map.entry("/api/webhooks/", "webhook"),
+            Map.entry("/api/v*/webhooks/", "webhook"),
+            Map.entry("/api/v*/interactions/", "webhook"));
+
+    private UrlSecretMatcher() {}
+
+    static @Nullable Span matchUserInfo(String text, int at) {
+        var start = skipPattern(text, at, "://");
+        if (start < 0 || text.startsWith(SecretScanner.HIDDEN, start)) {
+            return null;
+        }
+        var end = TextScan.skipWhile(text, start, c -> c > ' ' && "/?#@\"'<>".indexOf(c) < 0);
+        return end > start && end - start <= LONGEST_USER_INFO && TextScan.isAt(text, end, '@')
+                ? new Span("userinfo", start, end)
+                : null;
+    }
+
+    static @Nullable Span matchPath(String text, int at) {
+        for (var path : PATHS) {
+            var start = skipPattern(text, at, path.getKey());
+            if (start >= 0) {
+                return matchToken(text, start, path.getValue());
+            }
+        }
+        return null;
+    }
+
+    /// Matches the public discovery service, with or without a scheme.
+    static @Nullable Span matchDiscovery(String text, int at) {
+        var start = skipPattern(text, at, DISCOVERY);
+        return start < 0 ? null : matchToken(text, start, "discovery");
+    }
+
+    private static @Nullable Span matchToken(String text, int start, String kind) {
+        var slashes = kind.equals("webhook");
+        var end = TextScan.skipWhile(text, start, c -> TextScan.isTokenPart(c) || (slashes && (c == '/' || c == '\\')));
+        return end - start >= SHORTEST_TOKEN ? new Span(kind, start, end) : null;
+    }
+
+    /// Returns the index after the pattern, in which `*` matches digits, or -1 if it does not match.
+    private static int skipPattern(String text, int from, String pattern) {
+        var at = from;
+        for (var i = 0; i < pattern.length(); i++) {
+            var wanted = pattern.charAt(i);
+            if (wanted == '*') {
+                at = TextScan.skipWhile(text, at, c -> c >= '0' && c <= '9');
+                continue;
+            }
+            if (wanted == '/' && TextScan.isAt(text, at, '\\')) {
+                at++;
+            }
+            if (at >= text.length() || Character.toLowerCase(text.charAt(at)) != wanted) {
+                return -1;
+            }
+            at++;
+        }
+        return at;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.quorate.core.rehearsal;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.port.store.RevisionStore;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The last and the highest revision of each cluster in memory, lost when the bot ends.
+final class MemoryRevisionStore implements RevisionStore {
+    private final Map<ClusterName, Sighting> seen = new ConcurrentHashMap<>();
+    private final Map<ClusterName, Sighting> highest = new ConcurrentHashMap<>();
+
+    @Override
+    public Optional<Sighting> last(ClusterName cluster) {
+        return Optional.ofNullable(seen.get(cluster));
+    }
+
+    @Override
+    public void save(ClusterName cluster, Sighting sighting) {
+        seen.put(cluster, sighting);
+        highest.merge(cluster, sighting, (old, fresh) -> old.revision() > fresh.revision() ? old : fresh);
+    }
+
+    @Override
+    public Optional<Sighting> highest(ClusterName cluster) {
+        return Optional.ofNullable(highest.get(cluster));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.quorate.core.run;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Step;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Finds what a run has seen before and misses now. It may come back by itself: a host that reboots, a member that is
+/// slow or hidden from the bot, the quorum during an election.
+public final class TransientOutageFinder {
+    public static final String QUORUM = "the quorum";
+
+    private TransientOutageFinder() {}
+
+    /// Returns the names of what is missing: hosts, or `the quorum`.
+    public static List<String> findMissing(RunProgress run, ClusterState seen) {
+        var before = run.baseline().facts();
+        var hosts = seen.hosts().stream()
+                .filter(host -> host.seen().isEmpty())
+                .map(host -> host.address().value())
+                .filter(host -> !before.getOrDefault("machine/" + host, Fingerprint.NOT_REACHED)
+                        .equals(Fingerprint.NOT_REACHED));
+        var members = seen.health() instanceof ClusterHealth.Clear health
+                ? health.members().stream()
+                        .filter(member -> !health.healthy(member) && wasHealthy(run, member))
+                        .map(Member::where)
+                : Stream.of(QUORUM).filter(_ -> hadQuorum(run));
+        return Stream.concat(hosts, members).distinct().toList();
+    }
+
+    /// The baseline alone does not tell, because it takes in whatever happens to the members that the run has started.
+    private static boolean wasHealthy(RunProgress run, Member member) {
+        return "healthy".equals(run.baseline().facts().get("health/" + member.id()))
+                || verifiedSteps(run)
+                        .flatMap(step -> step.action().effects().starts().stream())
+                        .anyMatch(start -> member.hasPeerUrl(start.peerUrl()));
+    }
+
+    /// A saved snapshot does not show that there is a quorum: the plan may have stopped the cluster since.
+    private static boolean hadQuorum(RunProgress run) {
+        return !Fingerprint.NO_QUORUM.equals(run.baseline().facts().get("cluster"))
+                || verifiedSteps(run)
+                        .map(Step::after)
+                        .anyMatch(check ->
+                                check instanceof ClusterCheck && !(check instanceof ClusterCheck.SnapshotSince));
+    }
+
+    private static Stream<Step> verifiedSteps(RunProgress run) {
+        return run.plan().steps().stream().limit(run.verified());
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.core.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.People.Account;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.rehearsal.MemoryInbox;
+import dev.quorate.core.rehearsal.MemoryOutbox;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.run.Place;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class InboxTrackerTest {
+    private static final IncomingMessage STOP = new IncomingMessage(
+            new Account("slack", "U1"),
+            new Place("slack:C1", "1"),
+            "stop",
+            IncomingMessage.Addressing.ADDRESSED,
+            Optional.of("Ev1"));
+
+    private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
+    private final MemoryInbox inbox = new MemoryInbox();
+    private final InboxTracker deliveries = new InboxTracker(inbox, new Notifier(new MemoryOutbox(), clock), clock);
+
+    /// If it were handled twice, the stop could halt a run that somebody has since resumed.
+    @Test
+    void a_stop_that_could_not_be_begun_is_handled_once_when_the_store_is_back() {
+        assertThat(deliveries.storeIfNew(STOP)).isTrue();
+        deliveries.markFailed(STOP);
+        isHeardOnce();
+    }
+
+    /// The sender was told that the stop failed, and another command may have taken effect since.
+    @Test
+    void a_stop_that_was_begun_when_the_store_failed_is_over() {
+        assertThat(deliveries.storeIfNew(STOP)).isTrue();
+        assertThat(deliveries.claim(STOP)).isTrue();
+        deliveries.markFailed(STOP);
+        assertThat(deliveries.takeUnclaimed(_ -> ReplayPolicy.ALWAYS)).isEmpty();
+        assertThat(deliveries.recoverUnfinished(_ -> ReplayPolicy.ALWAYS, _ -> true))
+                .isEmpty();
+    }
+
+    private void isHeardOnce() {
+        assertThat(deliveries.takeUnclaimed(_ -> ReplayPolicy.ALWAYS)).containsExactly(STOP);
+        assertThat(deliveries.claim(STOP)).isTrue();
+        deliveries.markDone(STOP);
+        assertThat(deliveries.takeUnclaimed(_ -> ReplayPolicy.ALWAYS)).isEmpty();
+        assertThat(deliveries.claim(STOP)).isFalse();
+    }
+}

@@ -1,0 +1,187 @@
+package dev.quorate.deploy.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.quorate.chat.console.FindingsJson;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.observe.BatchRunner;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.StallAwareEtcdPort;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.planning.TargetResolver;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.ExitCode;
+import dev.quorate.deploy.cli.io.Usage;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.setup.ClusterDiscovery;
+import dev.quorate.deploy.setup.SetupException;
+import dev.quorate.deploy.setup.SetupWizard;
+import dev.quorate.deploy.wiring.ClusterConnections;
+import dev.quorate.deploy.wiring.ConnectedCluster;
+import dev.quorate.deploy.wiring.HostsWithoutSsh;
+import dev.quorate.deploy.wiring.JavaLoggingBridge;
+import dev.quorate.deploy.wiring.RedactingEtcd;
+import dev.quorate.deploy.wiring.SystemResolver;
+import dev.quorate.deploy.yaml.ConfigException;
+import dev.quorate.etcd.EtcdApiRouter;
+import dev.quorate.runbooks.Runbooks;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// Answers a question of the chat without a bot, for the configuration's clusters or for any endpoint.
+record StandaloneQuestionRunner(
+        Question question, Optional<Target> member, ObservationOptions call, Clock clock, CommandOutput streams) {
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
+
+    /// `changeKey` leaves out values that change in normal operation.
+    private record ClusterAnswer(ClusterPorts cluster, ClusterState seen, Report report) {
+        String changeKey() {
+            var causes = report.findings().stream()
+                    .map(finding -> finding.code().id() + finding.subject().word());
+            return causes.toList() + seen.fingerprint().hex();
+        }
+
+        boolean isHealthy() {
+            return report.verdict() == Report.Verdict.HEALTHY;
+        }
+    }
+
+    int run() throws InterruptedException, SetupException {
+        JavaLoggingBridge.redirect();
+        var endpoint = call.cluster().filter(word -> word.matches("localhost|.*[.:].*"));
+        var unconfigured = call.config().isEmpty() && SetupWizard.isConfigUnused(Usage.CONFIG);
+        var hints = call.hints();
+        if (hints.namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
+            var named = hints.endpoints().or(() -> endpoint);
+            var connectionOptions = named.map(hints::withEndpoint).orElse(hints);
+            return run(new ClusterDiscovery(connectionOptions, System.getenv(), streams.dialog(), clock).find());
+        }
+        var config = call.config().orElse(Usage.CONFIG);
+        try {
+            return run(ConfigurationFile.read(config));
+        } catch (ConfigException e) {
+            if (ConfigurationFile.belongsToAnotherUser(config)) {
+                return streams.usageError("quorate: Only root and the bot's user can use the keys in "
+                        + TextEscaper.escapeLine(config.toString()) + ". Ask the running bot instead:\n  "
+                        + Usage.commandLineFor("chat -c " + question.phrase().head(), config));
+            }
+            return streams.usageError(e.getMessage() + "\nWithout that file: `quorate "
+                    + question.phrase().head() + " --endpoints HOST`, or `quorate chat -c "
+                    + question.phrase().head() + "`.");
+        }
+    }
+
+    private int run(ClusterDiscovery.FoundCluster found) throws InterruptedException {
+        try (var etcd = new EtcdApiRouter(found.access(), clock)) {
+            return answerForClusters(List.of(new ConnectedCluster(
+                    new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
+                    new RedactingEtcd(new StallAwareEtcdPort(etcd, clock), new Redactor()),
+                    new HostsWithoutSsh(clock))));
+        }
+    }
+
+    private int run(Configuration configuration) throws InterruptedException {
+        try (var connections = new ClusterConnections(configuration, clock)) {
+            var wanted = connections.selectByName(call.cluster(), call.config().orElse(Usage.CONFIG));
+            // Warms up: a process's first observation waits for class loading, which must not be mistaken for a
+            // silent member.
+            try (var _ = streams.showProgress("looking")) {
+                wanted.getFirst().testEndpoints(clock, WATCH_INTERVAL);
+            }
+            return answerForClusters(wanted);
+        }
+    }
+
+    private int answerForClusters(List<ConnectedCluster> connectedClusters) throws InterruptedException {
+        var observer = new Observer(clock);
+        var clusters = connectedClusters.stream()
+                .map(connected -> connected.toPorts(new SystemResolver()))
+                .toList();
+        var shown = new HashMap<String, String>();
+        while (true) {
+            var all = observeAndAnswer(observer, clusters);
+            for (var answer : all) {
+                if (!answer.changeKey().equals(shown.put(answer.seen().name().value(), answer.changeKey()))) {
+                    print(answer);
+                }
+            }
+            all = answerFollowUps(observer, all);
+            if (!call.watch() || streams.out().checkError()) {
+                return all.stream().allMatch(ClusterAnswer::isHealthy) ? ExitCode.GOOD : ExitCode.BAD;
+            }
+            clock.pause(WATCH_INTERVAL);
+        }
+    }
+
+    private List<ClusterAnswer> observeAndAnswer(Observer observer, List<ClusterPorts> clusters)
+            throws InterruptedException {
+        try (var _ = streams.showProgress("looking")) {
+            return BatchRunner.map(clusters, cluster -> {
+                var seen = observer.observe(
+                        cluster, new Purpose.ForAnswer(List.of(), UnaryOperator.identity()), question.details());
+                var target = new TargetResolver(cluster.names(), seen).resolveForQuestion(member);
+                return new ClusterAnswer(cluster, seen, question.answer(target, seen, plannerFor(cluster)));
+            });
+        }
+    }
+
+    /// Takes the second sample only where the answer has announced it, so that a known cause ends the command at once.
+    private List<ClusterAnswer> answerFollowUps(Observer observer, List<ClusterAnswer> all)
+            throws InterruptedException {
+        if (call.watch()) {
+            return all;
+        }
+        var later = BatchRunner.map(all, answer -> {
+            if (!answer.report().moreFollows()) {
+                return answer;
+            }
+            var cluster = answer.cluster();
+            var seen = observer.observe(cluster, new Purpose.SecondSample(answer.seen()));
+            var target = new TargetResolver(cluster.names(), seen).resolveForQuestion(member);
+            var report = question.followUp(target, answer.seen(), seen, plannerFor(cluster));
+            return new ClusterAnswer(cluster, seen, report.orElseThrow());
+        });
+        later.stream().filter(answer -> !all.contains(answer)).forEach(this::print);
+        return later;
+    }
+
+    private Planner plannerFor(ClusterPorts cluster) {
+        var planner = new PlanFactory(Runbooks.all()).plannerForAnswer(cluster, clock, question);
+        return call.watch() ? planner.withoutReading() : planner;
+    }
+
+    private void print(ClusterAnswer answer) {
+        var now = clock.now();
+        var report = answer.report();
+        var json = JsonNodeFactory.instance
+                .objectNode()
+                .put("at", now.toString())
+                .put("kind", "health")
+                .put("cluster", answer.seen().name().value())
+                .put("healthy", answer.isHealthy())
+                .put("text", report.text());
+        var text = report.text();
+        if (call.watch()) {
+            text = now.truncatedTo(ChronoUnit.SECONDS) + " " + text;
+        } else if (report.file().isPresent()) {
+            text += "\nFor all that I saw, add --json and read the field `file`.";
+        }
+        var lines = text.lines().map(TextEscaper::escapeLine).toList();
+        streams.print(call.json(), List.of(FindingsJson.add(json, report)), lines);
+    }
+}
